@@ -14,10 +14,12 @@ const FOLDER = new URL('released/', import.meta.url);
 
 const RELEASED = readdirSync(FOLDER).map((name) => Number(name.replace('engine-', '')));
 const runsOf = (engine: number): Source[] =>
-  readdirSync(new URL(`engine-${engine}/`, FOLDER)).map((name) => ({
-    name,
-    text: readFileSync(new URL(`engine-${engine}/${name}`, FOLDER), 'utf8'),
-  }));
+  readdirSync(new URL(`engine-${engine}/`, FOLDER))
+    .filter((name) => name.endsWith('.synod'))
+    .map((name) => ({
+      name,
+      text: readFileSync(new URL(`engine-${engine}/${name}`, FOLDER), 'utf8'),
+    }));
 
 function verdict(traces: Traces, source: Source): string {
   const work = traces.verify(source);
