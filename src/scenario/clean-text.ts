@@ -28,7 +28,7 @@ const WORD_ARROW = '\uf0e0';
 // Scenarios and challenges. Lines keep their numbers.
 
 /** Lines whose rest is content: what a person reads, and the name of a file. */
-const CONTENT: Readonly<Record<HeadName | 'question' | 'from', true>> = {
+const CONTENT: Readonly<Record<Exclude<HeadName, 'engine'> | 'question' | 'from', true>> = {
   title: true,
   about: true,
   group: true,

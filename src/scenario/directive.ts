@@ -6,13 +6,14 @@ import { FIELDS } from '../sim/fields.ts';
 import type { FlightInput, Input } from '../sim/inputs.ts';
 import { printCondition, takeCondition } from './condition-words.ts';
 import type { Condition } from './condition.ts';
+import { parseEngineVersion } from './engine-line.ts';
 import { EXACT, OPTION_NAMES, readOption, withOption } from './options.ts';
 import { takePattern, type Pattern } from './pattern.ts';
 import { SHOWS, type Show } from './show.ts';
 import { takeHeld, type Held } from './table.ts';
 import { ParseError, takeOperation, unfit, type Words } from './words.ts';
 
-export type HeadName = 'title' | 'about' | 'try' | 'group';
+export type HeadName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';
 
 export type Directive =
@@ -75,6 +76,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   about: head('about'),
   try: head('try'),
   group: head('group'),
+  engine: takeEngine,
   cluster: takeCluster,
   holds: (words) => ({ kind: 'holds', held: takeHeld(words) }),
   set: takeSet,
@@ -122,6 +124,12 @@ const READERS: Readonly<Record<string, Reader>> = {
   show: takeShow,
   trace: takeTrace,
 };
+
+function takeEngine(words: Words): Directive {
+  const expected = 'an engine version, such as 4';
+  const text = words.take(expected);
+  return parseEngineVersion(text) === null ? unfit(text, expected) : { kind: 'head', name: 'engine', text };
+}
 
 function takeCluster(words: Words): Directive {
   let nodes = 0;

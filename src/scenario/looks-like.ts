@@ -3,11 +3,11 @@
 
 const HEAD = 4_000;
 
-/** Of any text: JSON that says so; or a text whose first line that is no comment is its title or its cluster. */
+/** Of any text: JSON that says so; or a text whose first line that is no comment is its title, engine or cluster. */
 export function looksLikeScenario(text: string): boolean {
   const start = text.slice(0, HEAD).trimStart();
   if (start.startsWith('{')) return /"format"\s*:\s*"synod-scenario"/.test(start);
-  return /^(title\s+\S|cluster\s+(n1|[1-9])\b)/.test(firstLine(start));
+  return /^(title\s+\S|engine\s+\d+$|cluster\s+(n1|[1-9])\b)/.test(firstLine(start));
 }
 
 /** A text with a title as Markdown has it, and with more of Markdown below. A scenario may begin with a comment, which looks like a title. */

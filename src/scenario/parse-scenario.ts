@@ -24,6 +24,8 @@ export interface Block {
 
 export interface Scenario {
   readonly title: string;
+  /** The engine version that the text names, or null. */
+  readonly engine: number | null;
   /** What it is about: a sentence or two. */
   readonly about: string;
   readonly group: string;
@@ -99,10 +101,14 @@ function readBlock(lines: readonly NumberedLine[], reading: Reading): Result<Blo
   return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
 }
 
+const isEngineLine = (d: Directive): boolean => d.kind === 'head' && d.name === 'engine';
+
 function readLine(line: number, text: string, reading: Reading): Result<Step> {
   const read = attempt(`Line ${line}`, () => takeDirective(new Words(text, reading.nodes), reading.nodes));
   if (!read.ok) return read;
   const directive = read.value;
+  if (isEngineLine(directive) && reading.steps.some((s) => isEngineLine(s.directive)))
+    return refuse(`Line ${line}: found a second engine line; expected at most one.`);
   if (directive.kind === 'cluster') {
     if (reading.begun)
       return refuse(`Line ${line}: found a second cluster, or one after something has happened; expected it once, at the beginning.`);
@@ -139,6 +145,7 @@ function assemble(blocks: readonly Block[], steps: readonly Step[]): Scenario {
   const cluster = directives.find((d) => d.kind === 'cluster');
   return {
     title: heads('title').join(' '),
+    engine: heads('engine').map(Number)[0] ?? null,
     about: heads('about').join(' '),
     group: heads('group').join(' '),
     tries: heads('try'),

@@ -28,6 +28,7 @@ const prose = (max: number) =>
 const schema = v.strictObject({
   format: v.literal(SCENARIO_FORMAT),
   version: v.literal(SCENARIO_VERSION),
+  engine: v.exactOptional(v.number()),
   title: v.exactOptional(v.pipe(titleSchema, prose(200))),
   about: v.exactOptional(prose(2_000)),
   group: v.exactOptional(prose(200)),
@@ -62,7 +63,8 @@ function assemble(json: ScenarioJson): Result<Scenario> {
     lines.push(line);
     places.push(place);
   };
-  for (const name of ['title', 'group', 'about'] as const) if (json[name] !== undefined) put(`${name} ${json[name]}`, `The ${name}`);
+  for (const name of ['title', 'engine', 'group', 'about'] as const)
+    if (json[name] !== undefined) put(`${name} ${json[name]}`, `The ${name}`);
   json.try?.forEach((text, i) => put(`try ${text}`, `Try ${i + 1}`));
   if (json.cluster !== undefined) put(printCluster(json.cluster), 'The cluster');
   for (const [i, step] of json.steps.entries()) {
@@ -84,6 +86,7 @@ export function writeScenarioJson(s: Scenario): string {
   const { steps, ...head } = {
     format: SCENARIO_FORMAT,
     version: SCENARIO_VERSION,
+    ...(s.engine === null ? {} : { engine: s.engine }),
     ...(s.title === '' ? {} : { title: s.title }),
     ...(s.group === '' ? {} : { group: s.group }),
     ...(s.about === '' ? {} : { about: s.about }),

@@ -1,0 +1,61 @@
+// The `engine N` line of a scenario or challenge, and the `engine` field of a JSON scenario. These functions do not parse the rest of
+// the text, because the line selects the engine that will parse it.
+import { ENGINE_VERSION } from '../trace/version.ts';
+
+const ENGINE_LINE = /^engine\s+(\S+)$/;
+
+/** Parses the number after `engine`. Returns null if the word is not a version number. */
+export const parseEngineVersion = (word: string): number | null => (/^[1-9]\d{0,5}$/.test(word) ? Number(word) : null);
+
+/**
+ * Returns the engine that the text names, or null. A malformed line counts as absent; the text's parser reports it.
+ * In a challenge, the scenario after `from below` is a separate text and is not searched.
+ */
+export function namedEngine(text: string): number | null {
+  if (!isJson(text)) return findEngineLine(text.split('\n'))?.version ?? null;
+  const engine = parseObject(text)?.engine;
+  return typeof engine === 'number' ? parseEngineVersion(String(engine)) : null;
+}
+
+/** Removes the line, for engines that do not know it. An empty comment takes its place, so line numbers and blocks stay the same. */
+export function withoutEngine(text: string): string {
+  if (namedEngine(text) === null) return text;
+  if (isJson(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });
+  const lines = text.split('\n');
+  return lines.with(findEngineLine(lines)!.index, '#').join('\n');
+}
+
+/** Adds the line after the leading comments and the title. A text that already names an engine is returned unchanged. */
+export function withEngine(text: string, version: number = ENGINE_VERSION): string {
+  if (namedEngine(text) !== null) return text;
+  if (isJson(text)) {
+    const json = parseObject(text);
+    return json === null || 'engine' in json ? text : JSON.stringify({ ...json, engine: version });
+  }
+  const lines = text.split('\n');
+  const index = lines.findIndex((line) => !/^\s*(#|title\s)/.test(line));
+  return lines.toSpliced(index < 0 ? lines.length : index, 0, `engine ${version}`).join('\n');
+}
+
+function findEngineLine(lines: readonly string[]): { readonly index: number; readonly version: number } | null {
+  let inExpectedOutput = false;
+  for (const [index, untrimmed] of lines.entries()) {
+    const line = untrimmed.trim();
+    inExpectedOutput = line === '----' || (inExpectedOutput && line !== '');
+    if (inExpectedOutput) continue;
+    if (/^from\s+below$/.test(line)) break;
+    const version = parseEngineVersion(ENGINE_LINE.exec(line)?.[1] ?? '');
+    if (version !== null) return { index, version };
+  }
+  return null;
+}
+
+const isJson = (text: string): boolean => /^\s*\{/.test(text);
+
+function parseObject(text: string): Readonly<Record<string, unknown>> | null {
+  try {
+    return JSON.parse(text) as Record<string, unknown>;
+  } catch {
+    return null;
+  }
+}
