@@ -1,5 +1,6 @@
 // The page's build: a static folder that works from any path (relative base), with the stand-alone page's template and the licences of its libraries in it; and the unit tests,
 // which run in Node.
+import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 import { notices } from './tools/notices.ts';
@@ -7,7 +8,7 @@ import { offline } from './tools/offline/build.ts';
 import { oldest, TARGETS } from './tools/oldest.ts';
 import { standAlone } from './tools/stand-alone/build.ts';
 
-const PAGE = ['src/{state,ui,app}/**/*.test.ts'];
+const PAGE = ['src/{state,ui,app}/**/*.test.{ts,tsx}'];
 const TESTS = {
   environment: 'node',
   setupFiles: ['tools/properties.ts'],
@@ -24,7 +25,11 @@ export default defineConfig({
   worker: { format: 'es', plugins: () => [workers] },
   build: { target: TARGETS, sourcemap: false },
   test: {
-    maxWorkers: 2,
+    maxWorkers: availableParallelism(),
+    tags: [
+      { name: 'slow', description: 'Left out of npm test. Runs in CI and in npm run test:all.' },
+      { name: 'soak', description: 'Runs only in npm run test:all.' },
+    ],
     projects: [
       // What keeps nothing between runs can share its modules from file to file: a third of the time.
       {
