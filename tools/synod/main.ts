@@ -29,7 +29,8 @@ export async function commandLine(calledAs: CalledAs): Promise<void> {
   process.exitCode = await main(process.argv.slice(2), calledAs);
 }
 
-async function main(args: readonly string[], calledAs: CalledAs): Promise<Exit> {
+/** Runs one command and returns its exit code. */
+export async function main(args: readonly string[], calledAs: CalledAs): Promise<Exit> {
   const understood = readCommandLine(args, calledAs);
   if (understood.kind === 'say') {
     print(understood.text);

@@ -1,11 +1,11 @@
-// For the tests of this folder: the command line as somebody uses it, each command in a process of its own. It is put together into one file
-// first, so that a process starts at once.
+// Test helpers that run the CLI. Prefer `runCli`, which is cheap. Use `useCommandLine` when the test needs a real process: pipes, signals, exit status.
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll } from 'vitest';
-import { build } from 'vite';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, vi } from 'vitest';
+import { main } from './main.ts';
 
 export interface Ended {
   readonly code: number | null;
@@ -13,33 +13,95 @@ export interface Ended {
   readonly err: string;
 }
 
-export interface CommandLine {
-  readonly synod: (args: readonly string[], input?: string) => Ended;
-  /** One that is still under way. */
-  readonly start: (args: readonly string[]) => ChildProcess;
-  /** A file in a folder that is gone after the tests. */
-  readonly at: (name: string) => string;
-  readonly folder: string;
+/** Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global. */
+export async function runCli(args: readonly string[], input = ''): Promise<Ended> {
+  const { readSync, writeSync } = fs;
+  let unread = Buffer.from(input);
+  const out: string[] = [];
+  const err: string[] = [];
+  const spies = [
+    vi.spyOn(process.stdout, 'write').mockImplementation((text) => out.push(String(text)) > 0),
+    vi.spyOn(process.stderr, 'write').mockImplementation((text) => err.push(String(text)) > 0),
+    vi.spyOn(fs, 'writeSync').mockImplementation((fd, data, ...rest) => {
+      if (fd !== 1) return writeSync(fd, data, ...rest);
+      out.push(String(data));
+      return Buffer.byteLength(data);
+    }),
+    vi.spyOn(fs, 'readSync').mockImplementation((fd, into, ...rest) => {
+      if (fd !== 0) return readSync(fd, into, ...rest);
+      const count = unread.copy(into as Buffer);
+      unread = unread.subarray(count);
+      return count;
+    }),
+  ];
+  syncBuiltinESMExports();
+  try {
+    const code = await main(args, 'npm run synod --');
+    return { code, out: out.join(''), err: err.join('') };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+    syncBuiltinESMExports();
+  }
 }
 
-/** Called once, outside of any test. */
-export function useCommandLine(): CommandLine {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-'));
-  const made = mkdtempSync(join(tmpdir(), 'synod-made-'));
-  const program = join(made, 'synod.js');
-  beforeAll(async () => {
-    const ssr = { noExternal: true as const };
-    const into = { ssr: 'tools/synod.ts', outDir: made, minify: false, emptyOutDir: true };
-    await build({ configFile: false, logLevel: 'silent', publicDir: false, ssr, build: into });
+/** Runs Node in a child process and waits for it to exit. */
+export function runNode(args: readonly string[], input = ''): Ended {
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', maxBuffer: 1 << 28 });
+  return { code: status, out: stdout, err: stderr };
+}
+
+export interface TempFolder {
+  readonly folder: string;
+  /** The path of a file in the folder. */
+  readonly at: (name: string) => string;
+}
+
+/** A folder that exists while the tests of the calling file or suite run. Call it outside of any test. */
+export function useTempFolder(): TempFolder {
+  const folder = join(tmpdir(), `synod-${crypto.randomUUID()}`);
+  beforeAll(() => fs.mkdirSync(folder));
+  afterAll(() => fs.rmSync(folder, { recursive: true }));
+  return { folder, at: (name) => join(folder, name) };
+}
+
+export interface CommandLine extends TempFolder {
+  /** Runs a command in a child process and waits for it to exit. */
+  readonly synod: (args: readonly string[], input?: string) => Ended;
+  /** Starts a command without waiting. */
+  readonly start: (args: readonly string[]) => ChildProcess;
+}
+
+type Bundle = readonly { readonly fileName: string; readonly code: string }[];
+
+/** Shared by all test files that run in this worker. */
+let bundle: Promise<Bundle> | undefined;
+
+async function buildCli(): Promise<Bundle> {
+  const { build } = await import('vite');
+  const built = await build({
+    configFile: false,
+    logLevel: 'silent',
+    publicDir: false,
+    ssr: { noExternal: true },
+    build: { ssr: 'tools/synod.ts', minify: false, write: false },
   });
-  afterAll(() => [folder, made].forEach((f) => rmSync(f, { recursive: true })));
+  return [built].flat().flatMap((result) => ('output' in result ? result.output.filter((file) => file.type === 'chunk') : []));
+}
+
+/** The bundled CLI, which starts much faster than tsx, and a temporary folder. Call it outside of any test. */
+export function useCommandLine(): CommandLine {
+  const installed = useTempFolder();
+  const program = installed.at('synod.js');
+  beforeAll(async () => {
+    fs.copyFileSync('package.json', installed.at('package.json'));
+    for (const { fileName, code } of await (bundle ??= buildCli())) {
+      fs.mkdirSync(dirname(installed.at(fileName)), { recursive: true });
+      fs.writeFileSync(installed.at(fileName), code);
+    }
+  });
   return {
-    synod: (args, input = '') => {
-      const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...args], { input, encoding: 'utf8', maxBuffer: 1 << 28 });
-      return { code: status, out: stdout, err: stderr };
-    },
+    ...useTempFolder(),
+    synod: (args, input) => runNode([program, ...args], input),
     start: (args) => spawn(process.execPath, [program, ...args]),
-    at: (name) => join(folder, name),
-    folder,
   };
 }

@@ -1,0 +1,41 @@
+// The commands keep the exit codes and the JSON output of the release. New fields and reworded sentences are allowed.
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { runCli, runNode } from '../synod/testing.ts';
+import { CASES, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
+import { listFields, parseOutput } from './json-output.ts';
+
+const PINS = readFileSync(RECORD_FILE, 'utf8')
+  .trimEnd()
+  .split('\n')
+  .map((line) => JSON.parse(line) as Pin);
+
+function missingFields(pinned: readonly string[], output: string): string[] {
+  const current = new Set(listFields(parseOutput(output)));
+  return pinned.filter((field) => !current.has(field));
+}
+
+describe('released commands', () => {
+  it('are all recorded', () => expect(PINS.map((pin) => pin.command)).toEqual(Object.keys(CASES)));
+
+  for (const pin of PINS) {
+    const [script, ...args] = splitCommand(pin.command);
+    it(pin.command, { tags: script === 'synod' ? [] : ['slow'] }, async () => {
+      const { code, out, err } = script === 'synod' ? await runCli(args) : runNode(['--import', 'tsx', `tools/${script}.ts`, ...args]);
+      expect(code, err).toBe(pin.code);
+      if (pin.fields !== undefined) expect(missingFields(pin.fields, out)).toEqual([]);
+      if (pin.values !== undefined) expect(parseOutput(out)).toMatchObject(pin.values);
+    });
+  }
+});
+
+describe('the comparison of fields', () => {
+  const output = '{"shown":[{"kind":"a","slot":1},{"kind":"b","slot":2}]}';
+  const pinned = listFields(parseOutput(output));
+
+  it('allows a new field', () => expect(missingFields(pinned, output.replace('2', '2,"more":3'))).toEqual([]));
+
+  it.each(['"index":2', '"slot":"2"', '"slot":null'])('rejects changing a field of one variant to %s', (changed) => {
+    expect(missingFields(pinned, output.replace('"slot":2', changed))).toEqual(['.shown[](kind=b).slot: number']);
+  });
+});

@@ -1,0 +1,32 @@
+// Reduces a command's JSON output to the parts that programs rely on.
+
+/** Fields that hold sentences for people. Their wording may change, so only their type is pinned. */
+const PROSE_FIELDS = ['why', 'says'];
+/** Fields that tell the variants of an object apart. */
+const TAG_FIELDS = ['type', 'kind', 'ph', 'cat'];
+/** Maps whose keys depend on the run. */
+const COUNTER_FIELDS = ['coverage'];
+
+const maskProse = (key: string, value: unknown): unknown => (PROSE_FIELDS.includes(key) && typeof value === 'string' ? '(text)' : value);
+
+/** The JSON documents in the output: one document, one per line, or one on the last line after a table. */
+export function parseOutput(output: string): unknown[] {
+  const lines = output.trimEnd().split('\n');
+  const documents = !/^[[{]/.test(output) ? lines.slice(-1) : lines[0]!.endsWith('}') ? lines : [output];
+  return documents.map((text): unknown => JSON.parse(text, maskProse));
+}
+
+/** Every field with its type, such as `.shown[](kind=chosen).slot: number`. */
+export const listFields = (documents: readonly unknown[]): string[] => [...new Set(documents.flatMap((d) => fieldsOf(d, '')))].sort();
+
+function fieldsOf(value: unknown, path: string): string[] {
+  if (value === null || typeof value !== 'object') return [`${path}: ${value === null ? 'null' : typeof value}`];
+  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => fieldsOf(item, `${path}[]`))];
+  const object = value as Record<string, unknown>;
+  const tags = TAG_FIELDS.flatMap((tag) => (typeof object[tag] === 'string' ? `(${tag}=${object[tag]})` : [])).join('');
+  const isCounter = COUNTER_FIELDS.some((name) => path.endsWith(`.${name}`));
+  return [
+    `${path}: object`,
+    ...Object.entries(object).flatMap(([key, field]) => fieldsOf(field, `${path}${tags}.${isCounter ? '*' : key}`)),
+  ];
+}

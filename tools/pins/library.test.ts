@@ -1,0 +1,41 @@
+// The library keeps every public type of the release. Additions are allowed.
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { LIBRARY_FILE } from './cases.ts';
+import { emitDeclarations, listDeclarations } from './declarations.ts';
+
+const RELEASED = readFileSync(LIBRARY_FILE, 'utf8');
+
+function missingFrom(declarations: string): string[] {
+  const current = listDeclarations(declarations);
+  return listDeclarations(RELEASED).filter((fact) => !current.includes(fact));
+}
+
+it('the library declares every released type', () => {
+  expect(missingFrom(emitDeclarations(readFileSync('src/api/index.ts', 'utf8')))).toEqual([]);
+});
+
+describe('the comparison', () => {
+  it.each([
+    ['export declare const makeWorld', 'export declare const createWorld'],
+    ['export interface Chosen', 'interface Chosen'],
+    ['scenario?: string', 'scenario: string'],
+    ['readonly sentAt: number;', ''],
+    ['sentAt: number', 'sentAt?: number'],
+    ["'candidate' | 'leader'", "'leader'"],
+    ['lines: string', 'lines: string[]'],
+    ['trace(): string', 'trace(): Promise<string>'],
+    ['trace()', 'trace(title: string)'],
+  ])('rejects changing “%s” to “%s”', (before, after) => {
+    expect(missingFrom(RELEASED.replace(before, after))).not.toEqual([]);
+  });
+
+  it.each([
+    ['trace()', 'trace(title?: string)'],
+    ['lines: string', 'text: string'],
+    ['sentAt: number;', 'sentAt: number; readonly bytes: number;'],
+  ])('allows changing “%s” to “%s”', (before, after) => {
+    expect(RELEASED).toContain(before);
+    expect(missingFrom(RELEASED.replace(before, after))).toEqual([]);
+  });
+});

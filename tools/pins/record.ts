@@ -1,0 +1,23 @@
+// Records the pins from a checkout of a release. Run it in the project's root: npx tsx tools/pins/record.ts CHECKOUT
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { CASES, LIBRARY_FILE, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
+import { emitDeclarations } from './declarations.ts';
+import { listFields, parseOutput } from './json-output.ts';
+
+const [checkout] = parseArgs({ allowPositionals: true }).positionals;
+if (checkout === undefined) throw new Error('Expected the path of a release checkout with its packages installed.');
+
+const pins = Object.entries(CASES).map(([command, level]): Pin => {
+  const [script, ...args] = splitCommand(command);
+  const program = join(checkout, `tools/${script}.ts`);
+  const { status: code, stdout } = spawnSync(process.execPath, ['--import', 'tsx', program, ...args], { encoding: 'utf8' });
+  if (level === 'exit code') return { command, code };
+  const values = parseOutput(stdout);
+  return level === 'values' ? { command, code, values } : { command, code, fields: listFields(values) };
+});
+
+writeFileSync(RECORD_FILE, pins.map((pin) => `${JSON.stringify(pin)}\n`).join(''));
+writeFileSync(LIBRARY_FILE, emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));
