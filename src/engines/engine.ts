@@ -5,9 +5,11 @@
 // records), may only be extended: a field may be added where a frozen engine does not look, and what it gives may lack the newer fields. Nothing
 // is renamed, removed, or given another meaning.
 import type { EventNumber, Micros } from '../base/units.ts';
-import type { AnyRecord } from '../sim/events.ts';
+import type { AnyRecord, Violation } from '../sim/events.ts';
+import type { AnyWorld } from '../sim/world.ts';
 import type { Library } from '../storage/library.ts';
 import type { DescribedEvent } from '../trace/described.ts';
+import type { Course } from '../trace/exports/executed.ts';
 import type { Frame } from '../view/frame.ts';
 
 export interface Engine {
@@ -119,6 +121,10 @@ export type Say = (says: string, done: number, total: number) => void;
 /** A run at one moment, which goes on and never back. */
 export interface Walker {
   readonly title: string;
+  /** The header and inputs of the run. The configuration has only the settings that this engine knows. */
+  readonly course: Course;
+  /** The current state: the first violation so far, and the digest. */
+  readonly moment: { readonly violation: Violation | null; readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> };
   /** How many events are behind it, and the time of the last. */
   readonly event: EventNumber;
   readonly at: Micros;

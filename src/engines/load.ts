@@ -11,8 +11,11 @@ export const FROZEN_VERSIONS: readonly number[] = Object.keys(FROZEN)
   .map(Number)
   .sort((a, b) => a - b);
 
-/** Loads a frozen engine. @throws whatever keeps its file from being read */
-export const loadEngine = (version: number): Promise<Engine> => FROZEN[version]!();
+/** Loads a frozen engine. Rejects with a message for the user if its file cannot be read. */
+export const loadEngine = (version: number): Promise<Engine> =>
+  FROZEN[version]!().catch((cause: unknown) => {
+    throw new Error(`Engine ${version} could not be loaded. Check the network connection and try again.`, { cause });
+  });
 
 /** The version that executes a run of engine `made` as it was, or most like it: the first that is here from `made` on. Of a newer run, today’s says that it is. */
 export const engineFor = (made: number): number => FROZEN_VERSIONS.find((v) => v >= made && v < ENGINE_VERSION) ?? ENGINE_VERSION;

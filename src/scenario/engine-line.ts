@@ -50,7 +50,7 @@ function findEngineLine(lines: readonly string[]): { readonly index: number; rea
   return null;
 }
 
-const isJson = (text: string): boolean => /^\s*\{/.test(text);
+export const isJson = (text: string): boolean => /^\s*\{/.test(text);
 
 function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   try {

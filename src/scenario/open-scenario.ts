@@ -27,27 +27,30 @@ export interface OpenedScenario {
 export type Print = (line: string) => void;
 
 /**
- * A text, or its form in JSON; with another seed, where one is given. Refused, with the place, where it is not a scenario, a condition does not
- * come, or an input cannot take effect.
+ * Runs a text or JSON scenario on the current engine, with no fallback. Fails with the line if the text is invalid, names another
+ * engine, waits in vain or has an input that cannot take effect. `seed` replaces the scenario's own seed.
  */
 export function openScenario(text: string, seed?: number, print?: Print): Result<OpenedScenario> {
   const read = readScenario(text);
   if (!read.ok) return read;
-  const { value: scenario } = read;
-  return open(seed === undefined ? scenario : { ...scenario, config: { ...scenario.config, seed } }, print);
+  const { opened, stuck } = executeScenario(read.value, seed, print);
+  return stuck === null ? ok(opened) : refuse(stuck);
 }
 
-function open(scenario: Scenario, print?: Print): Result<OpenedScenario> {
-  const script =
-    print === undefined
-      ? new Script(headerOf(scenario), 'nothing', false)
-      : new Script(headerOf(scenario), 'asked', asksForEvents(scenario));
+/** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. */
+export function executeScenario(
+  scenario: Scenario,
+  seed = scenario.config.seed,
+  print?: Print,
+): { readonly opened: OpenedScenario; readonly stuck: string | null } {
+  const header = headerOf({ ...scenario, config: { ...scenario.config, seed } });
+  const script = print === undefined ? new Script(header, 'nothing', false) : new Script(header, 'asked', asksForEvents(scenario));
+  let stuck: string | null = null;
   for (const block of scenario.blocks) {
-    const stuck = runBlock(script, block);
+    stuck ??= runBlock(script, block);
     for (const line of script.take()) print?.(line);
-    if (stuck !== null) return refuse(stuck);
   }
-  const { header, journal, events, clock, violation } = script.runner;
+  const { journal, events, clock, violation } = script.runner;
   const { title, about, tries } = scenario;
-  return ok({ title, about, tries, header, journal, startEvent: events, startAt: clock, violation });
+  return { opened: { title, about, tries, header, journal, startEvent: events, startAt: clock, violation }, stuck };
 }

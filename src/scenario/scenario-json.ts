@@ -5,6 +5,7 @@ import { ok, refuse, type Result } from '../base/result.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import { legible } from '../trace/legible.ts';
 import { check, configSchema, titleSchema } from '../trace/schema.ts';
+import { isJson } from './engine-line.ts';
 import { parseScenario, type Block, type Scenario } from './parse-scenario.ts';
 import { printCluster } from './print-directive.ts';
 import { directiveSteps, readStep } from './scenario-steps.ts';
@@ -39,7 +40,7 @@ const schema = v.strictObject({
 type ScenarioJson = v.InferOutput<typeof schema>;
 
 /** A scenario in either form: JSON where the text begins with a brace. */
-export const readScenario = (text: string): Result<Scenario> => (/^\s*\{/.test(text) ? readScenarioJson(text) : parseScenario(text));
+export const readScenario = (text: string): Result<Scenario> => (isJson(text) ? readScenarioJson(text) : parseScenario(text));
 
 /** The scenario, or a sentence with the step, what was found and what was expected. */
 export function readScenarioJson(text: string): Result<Scenario> {

@@ -109,7 +109,7 @@ export function directiveSteps({ source, steps }: Block): object[] {
   });
 }
 
-function stepOf(d: Exclude<Directive, { kind: 'head' | 'cluster' }>): object {
+export function stepOf(d: Exclude<Directive, { kind: 'head' | 'cluster' }>): object {
   switch (d.kind) {
     case 'input':
       return { input: d.input, ...(d.times === undefined ? {} : { times: d.times }) };

@@ -5,6 +5,7 @@ import type { Violation, AnyRecord } from '../sim/events.ts';
 import type { Input, RunHeader } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { describe } from '../trace/describe.ts';
+import { ENGINE_VERSION } from '../trace/version.ts';
 import { holds, printCondition, type Condition } from './condition.ts';
 import type { Directive, TraceLevel } from './directive.ts';
 import { fits, printPattern } from './pattern.ts';
@@ -62,6 +63,8 @@ export class Script {
   do(d: Directive): void {
     switch (d.kind) {
       case 'head':
+        if (d.name !== 'engine' || Number(d.text) === ENGINE_VERSION) return;
+        throw new Stuck(`found engine ${d.text}; only engine ${ENGINE_VERSION} is available here.`);
       case 'holds':
         return;
       case 'cluster':

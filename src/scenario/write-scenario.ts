@@ -4,6 +4,7 @@ import { refuse, type Result } from '../base/result.ts';
 import { makeChecks } from '../sim/checks/any-checks.ts';
 import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { withEngine } from './engine-line.ts';
 import { openScenario } from './open-scenario.ts';
 import { printHeader } from './print-directive.ts';
 import { Retelling } from './retelling.ts';
@@ -18,7 +19,7 @@ export interface FoundRun {
 
 /** Its text; run and compared before it is given out. */
 export function toScenario(found: FoundRun, title = `${found.violation.invariant} is violated`): Result<string> {
-  const written = attempt('The run', () => write(found, title));
+  const written = attempt('The run', () => withEngine(write(found, title)));
   if (!written.ok) return written;
   const opened = openScenario(written.value);
   if (!opened.ok) return opened;

@@ -7,7 +7,7 @@ import { engine, EngineLost } from './engine.ts';
 import { leaveLesson, useChoices } from './choices.ts';
 import { bringLesson } from './own-lessons.ts';
 import { askToReplace, rememberSaved } from './replacing.ts';
-import { showNotice, useRunState } from './run-state.ts';
+import { dismissNotice, showNotice, useRunState } from './run-state.ts';
 
 /** Whether the run was opened; otherwise the sentence that says why not, for the place where it was asked for. */
 export type Opened = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -26,6 +26,7 @@ async function open(what: string, request: () => Promise<unknown>, { ask = true,
   const answer = ask ? await askToReplace(what) : 'replace';
   if (answer === 'keep') return { ok: false, error: 'The run at hand was kept.' };
   if (answer === 'save-first') await save();
+  dismissNotice('engine');
   try {
     await request();
   } catch (error) {

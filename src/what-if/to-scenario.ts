@@ -1,6 +1,7 @@
 // What was done in a run as a scenario: its cluster, and each act at the condition at which it came. It is run before it is given out, so that it says
 // truly whether it gives the same events.
 import { refuse, type Result } from '../base/result.ts';
+import { withEngine } from '../scenario/engine-line.ts';
 import { openScenario } from '../scenario/open-scenario.ts';
 import { printDirective, printHeader } from '../scenario/print-directive.ts';
 import { attempt, printMicros } from '../scenario/words.ts';
@@ -16,7 +17,7 @@ export function toScenario({ header, journal, events }: Course, story: Story, ti
   const done = journal.filter((e) => e.event < events && story.some((s) => s.event === e.event));
   const same = JSON.stringify(opened.value.journal) === JSON.stringify(done);
   const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];
-  return { ok: true, value: [...note, ...written.value].join('\n') };
+  return { ok: true, value: withEngine([...note, ...written.value].join('\n')) };
 }
 
 function linesOf(step: Step): readonly string[] {

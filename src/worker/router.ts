@@ -4,10 +4,13 @@ import type { Engine, Host, Work } from '../engines/engine.ts';
 import { engineOf } from '../engines/engine-of.ts';
 import { engineFor, loadEngine } from '../engines/load.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
+import { checkRequest } from './check-request.ts';
 import { inTodaysNames } from './earlier-names.ts';
+import { must } from './handler-context.ts';
 import { handlers } from './handlers.ts';
 import { repliesLast } from './replies-last.ts';
 import { makeHost, type HostDeps } from './host.ts';
+import { planOpening, type OpeningPlan } from './plan-opening.ts';
 import type { FromWorker, Replies, Request } from './protocol.ts';
 import { Shelf } from './shelf.ts';
 import { move, type Moved } from './traces/move.ts';
@@ -105,17 +108,22 @@ class Router {
     return entry === undefined ? null : library.engineOf(entry.id);
   }
 
-  /** The engine that a request needs; null: that of the run that is open. */
-  private async versionFor(request: Message): Promise<number | null> {
-    if (request.type === 'open-trace') return engineFor(engineOf(String(request.text)));
-    if ('run' in request) return engineFor((await this.keptEngine(request.run)) ?? ENGINE_VERSION);
-    return OPENS.includes(request.type) ? ENGINE_VERSION : null;
+  private async plan(request: Message): Promise<OpeningPlan> {
+    if (request.type === 'open-trace' || request.type === 'open-scenario') {
+      must(checkRequest(request));
+      return planOpening(request);
+    }
+    const made = 'run' in request ? await this.keptEngine(request.run) : null;
+    return { engine: engineFor(made ?? ENGINE_VERSION), request };
   }
 
   // What cannot be opened changes nothing: the host that has the run keeps it.
   private async change(message: Message, before: Seat, answer = (reply: Reply): void => this.deps.post(reply)): Promise<void> {
-    const version = await this.versionFor(message);
-    if (version === null || version === before.version) return before.host.receive(message);
+    const plan = await this.plan(message);
+    const { engine: version } = plan;
+    const answerPage = (reply: Reply): void => answer({ ...reply, id: message.id });
+    if (version === before.version)
+      return plan.request === message ? before.host.receive(message) : this.carryOut(plan, message, before, answerPage);
     if (OPENS.includes(message.type)) await before.ask({ type: 'pause' });
     const next = await this.seat(version, true);
     await next.ask({ type: 'start', fallback: BLANK, powerFailure: false, fresh: true, home: this.home });
@@ -127,16 +135,25 @@ class Router {
       this.current = next;
       await before.shelf.close();
     };
-    await next.ask(message, (reply) => answer({ ...reply, id: message.id }));
+    await (plan.request === message ? next.ask(message, answerPage) : this.carryOut(plan, message, next, answerPage));
     if (this.current !== next) await next.shelf.close();
+  }
+
+  /** Sends a translated request to a frozen host, and replies in the form that the page's original request expects. */
+  private async carryOut(plan: OpeningPlan, original: Request, seat: Seat, answer: (reply: Reply) => void): Promise<void> {
+    const { request, notice, bookmark } = plan;
+    const opened = await seat.ask(request);
+    if (!opened.ok) return answer(opened);
+    if (bookmark !== undefined) valueOf(await seat.ask({ type: 'put-bookmark', bookmark }));
+    if (notice)
+      this.deps.post({ type: 'notice', notice: { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text: notice } });
+    answer(original.type === request.type ? opened : { ...opened, value: { note: null } });
   }
 
   // Beside the run as it is, which stays among the kept ones.
   private async move({ id }: Message, before: Seat, version: number): Promise<void> {
     await before.ask({ type: 'pause' });
-    let saved: Reply | null = null;
-    await before.ask({ type: 'save' }, (reply) => (saved = reply));
-    const { name, text } = valueOf<Replies['save']>(saved!);
+    const { name, text } = valueOf<Replies['save']>(await before.ask({ type: 'save' }));
     const { traces } = await loadEngine(version);
     const moved = await this.inParts(move({ name, text }, traces));
     await this.change({ type: 'open-trace', name, text: moved.text, id }, before, (reply) =>
@@ -160,13 +177,10 @@ class Router {
     return new Seat(version, version === ENGINE_VERSION ? TODAY : await frozen(version), this.deps, new Shelf(version, startsBlank));
   }
 }
+
 async function frozen(version: number): Promise<Hosting> {
-  try {
-    const engine = await loadEngine(version);
-    return { requests: engine.requests, makeHost: (deps) => repliesLast(engine, deps) };
-  } catch (error) {
-    throw new Error(`Engine ${version}, which this run needs, could not be loaded. Is there a network? Then try again.`, { cause: error });
-  }
+  const engine = await loadEngine(version);
+  return { requests: engine.requests, makeHost: (deps) => repliesLast(engine, deps) };
 }
 
 /** A host with a run of its own, which the page hears or not. */
@@ -199,12 +213,12 @@ class Seat {
   }
 
   /** `answer` is told at once, before whatever the host says next. */
-  ask(request: Request, answer: (reply: Reply) => void = () => undefined): Promise<void> {
+  ask(request: Request, answer: (reply: Reply) => void = () => undefined): Promise<Reply> {
     const id = --this.lastId;
     return new Promise((resolve) => {
       this.asked.set(id, (reply) => {
         answer(reply);
-        resolve();
+        resolve(reply);
       });
       this.host.receive({ ...request, id });
     });

@@ -3,7 +3,7 @@
 import { plural } from '../../src/base/words.ts';
 import { onlyTitle } from '../../src/history/about.ts';
 import type { Run } from '../../src/history/run.ts';
-import { engineOf } from '../../src/engines/engine-of.ts';
+import { isTrace } from '../../src/engines/engine-of.ts';
 import { DEFAULT_STATES, FAULT_WORDS, FAULTS, NO_FAULTS, type Bounds } from '../../src/explore/bounds.ts';
 import type { Explored, Shown } from '../../src/explore/explore.ts';
 import { begin, type Begun } from '../../src/explore/inquiry.ts';
@@ -14,13 +14,13 @@ import { ENGINE_VERSION, writeTrace } from '../../src/trace/trace-file.ts';
 import { Refused } from '../../src/worker/refused.ts';
 import { openSource, type Opened } from '../../src/worker/traces/opened.ts';
 import { EXIT, type Exit, type Options } from './command-line.ts';
-import { sourceOf } from './files.ts';
 import { BOUNDS, type BoundName } from './help.ts';
 import { print, writeTexts } from './output.ts';
 import { paced, type Pace } from './pace.ts';
+import { sourceWithEngine } from './scenario-source.ts';
 
 export async function exploreCommand(o: Options): Promise<Exit> {
-  const { title, course } = openToday(o.files[0]!);
+  const { title, course } = await openToday(o.files[0]!);
   const event = o.event ?? course.events;
   if (event > course.events) throw new Refused(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
   const { begun, explored } = await paced('explore', o.progress, async (pace) => {
@@ -34,9 +34,13 @@ export async function exploreCommand(o: Options): Promise<Exit> {
   return explored.end === 'violation' ? EXIT.found : EXIT.done;
 }
 
-function openToday(name: string): Opened {
-  const source = sourceOf(name);
-  const engine = engineOf(source.text);
+async function openToday(name: string): Promise<Opened> {
+  const source = await sourceWithEngine(name);
+  const { engine } = source;
+  if (engine < ENGINE_VERSION && !isTrace(source.text))
+    throw new Refused(
+      `${name} needs engine ${engine}, but the model checker supports only engine ${ENGINE_VERSION}. Save it as a trace with \`synod run\`, then convert the trace with \`synod move\`.`,
+    );
   if (engine < ENGINE_VERSION)
     throw new Refused(`${name} is a run of engine ${engine}; expected one of today’s engine, ${ENGINE_VERSION}. \`synod move\` moves it.`);
   return openSource(source);

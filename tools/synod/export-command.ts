@@ -11,14 +11,15 @@ import { sourceOf } from './files.ts';
 import { writeTexts } from './output.ts';
 import { paced } from './pace.ts';
 import { pictureAt } from './picture-at.ts';
+import { sourceWithEngine } from './scenario-source.ts';
 import { standAlonePage } from './stand-alone-page.ts';
 import { written } from './working.ts';
 
 export async function exportCommand({ files, format, out, every, event, branch, progress }: Options): Promise<Exit> {
   await paced('export', progress, async (pace) => {
     if (format === HTML) return writeTexts(out, [await standAlonePage(files[0]!, event, branch, pace)], pace);
-    const source = sourceOf(files[0]!, branch);
-    if (format === LESSON) return writeTexts(out, [lessonText(source)], pace);
+    if (format === LESSON) return writeTexts(out, [lessonText(sourceOf(files[0]!, branch))], pace);
+    const source = await sourceWithEngine(files[0]!, branch);
     if (format === SVG && looksLikeOtherLog(source.text)) return writeTexts(out, [drawnLog(source)], pace);
     const traces = await tracesOf(source);
     if (format === SVG) return writeTexts(out, pictureAt(traces.walk(source), event, pace), pace);

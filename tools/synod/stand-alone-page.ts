@@ -2,14 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { isTrace } from '../../src/engines/engine-of.ts';
 import { fillPage, TEMPLATE_NAME } from '../../src/trace/stand-alone.ts';
-import { writeTrace } from '../../src/trace/trace-file.ts';
-import { openScenario } from '../../src/scenario/open-scenario.ts';
 import { Refused } from '../../src/worker/refused.ts';
 import { openTrace } from '../../src/worker/traces/opened.ts';
 import { builtFile } from './built-page.ts';
 import { scenarioText } from './files.ts';
 import type { Pace } from './pace.ts';
-import { traced } from './run-command.ts';
+import { traceScenario } from './run-command.ts';
+import { engineForScenario } from './scenario-source.ts';
 
 /** The page with the run of a trace’s file, or of a scenario as it opens. `event`: the moment at which it opens; null: at the start, playing. */
 export async function standAlonePage(name: string, event: number | null, branch: string | null, pace: Pace): Promise<string> {
@@ -25,8 +24,5 @@ export async function standAlonePage(name: string, event: number | null, branch:
 async function traceOf(name: string, pace: Pace): Promise<{ readonly trace: string; readonly title: string }> {
   const text = scenarioText(name);
   if (isTrace(text)) return { trace: text, title: openTrace({ name, text }).run.title };
-  const opened = openScenario(text);
-  if (!opened.ok) throw new Refused(`${name}: ${opened.error}`);
-  const { run, digests } = await traced(opened.value, null, pace);
-  return { trace: writeTrace(run, new Map([[0, digests]])), title: run.title };
+  return traceScenario(await engineForScenario({ name, text }), null, pace);
 }

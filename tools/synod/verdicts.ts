@@ -6,6 +6,7 @@ import { EXIT, type Exit, type Options } from './command-line.ts';
 import { sourceOf } from './files.ts';
 import { print } from './output.ts';
 import { paced } from './pace.ts';
+import { sourceWithEngine } from './scenario-source.ts';
 import { done, written } from './working.ts';
 
 /** Executes traces again; one that differs or cannot be read does not stop the rest. */
@@ -29,7 +30,7 @@ export async function verifyCommand({ files, progress }: Options): Promise<Exit>
 
 /** A summary of the current branch, or every event in a sentence. */
 export async function showCommand({ files, events, branch, out, progress }: Options): Promise<Exit> {
-  const source = sourceOf(files[0]!, branch);
+  const source = await sourceWithEngine(files[0]!, branch);
   const traces = await tracesOf(source);
   const shown = await paced('show', progress, (pace) => written(out, traces.show(source, { events }), pace));
   return shown?.sound === false ? EXIT.found : EXIT.done;

@@ -7,8 +7,9 @@ import { todaysFrame } from '../earlier-names.ts';
 import { traces } from './today.ts';
 import { writeBy } from './write-earlier.ts';
 
-export async function tracesOf({ text }: Pick<Source, 'text'>): Promise<Traces> {
-  const version = engineFor(engineOf(text));
+/** A trace names its own engine. For a scenario, pass the `engine` that `chooseEngine` returned. */
+export async function tracesOf({ text, engine = engineOf(text) }: Pick<Source, 'text'> & { readonly engine?: number }): Promise<Traces> {
+  const version = engineFor(engine);
   if (version === ENGINE_VERSION) return traces;
   const { traces: earlier } = await loadEngine(version);
   return { ...earlier, write: writeBy(earlier), walk: (source) => withTodaysFrames(earlier.walk(source)) };

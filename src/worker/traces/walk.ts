@@ -24,8 +24,8 @@ export function walk(source: Source): Walker {
 
 class Walk implements Walker {
   readonly title: string;
-  private readonly course: Course;
-  private readonly moment: Moment;
+  readonly course: Course;
+  readonly moment: Moment;
 
   constructor(title: string, course: Course, moment = Moment.first(course.header)) {
     this.title = title;

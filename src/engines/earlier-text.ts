@@ -1,0 +1,39 @@
+// Rewrites a scenario for the parser of a frozen engine. Line and step numbers are kept, so its errors point into the user's file.
+import { DEFAULT_CONFIG } from '../sim/config.ts';
+import type { Directive } from '../scenario/directive.ts';
+import { isJson, withoutEngine } from '../scenario/engine-line.ts';
+import type { Scenario } from '../scenario/parse-scenario.ts';
+import { printDirective } from '../scenario/print-directive.ts';
+import { stepOf } from '../scenario/scenario-steps.ts';
+
+/** `scenario` is the parsed form of `text`. `seed`, if given, replaces the scenario's own seed. */
+export function textForEarlierEngine(text: string, scenario: Scenario, seed?: number): string {
+  const directives = new Map<number, Directive>();
+  for (const { where, directive } of scenario.blocks.flatMap((block) => block.steps)) {
+    const number = /^(?:Line|Step) (\d+)$/.exec(where)?.[1];
+    if (number !== undefined) directives.set(Number(number) - 1, directive);
+  }
+  return (isJson(text) ? rewriteJson : rewriteLines)(withoutEngine(text), directives, seed);
+}
+
+/** Frozen parsers read unknown words in a message pattern as a text filter, so they only get the canonical spelling. */
+const mayHavePattern = (d: Directive | undefined): d is Extract<Directive, { kind: 'message' | 'run-until' | 'expect' }> =>
+  d?.kind === 'message' || d?.kind === 'run-until' || d?.kind === 'expect';
+
+function rewriteLines(text: string, directives: ReadonlyMap<number, Directive>, seed?: number): string {
+  const lines = text.split(/\r?\n/);
+  for (const [index, directive] of directives) if (mayHavePattern(directive)) lines[index] = printDirective(directive);
+  if (seed === undefined) return lines.join('\n');
+  const cluster = [...directives].find(([, directive]) => directive.kind === 'cluster')?.[0];
+  if (cluster !== undefined) return lines.with(cluster, `${lines[cluster]!.replace(/\sseed=\S+/g, '')} seed=${seed}`).join('\n');
+  // Removing the engine line's placeholder makes up for the added line.
+  const placeholder = lines.indexOf('#');
+  return [`cluster ${DEFAULT_CONFIG.nodes} seed=${seed}`, ...lines.filter((_, index) => index !== placeholder)].join('\n');
+}
+
+function rewriteJson(text: string, directives: ReadonlyMap<number, Directive>, seed?: number): string {
+  const json = JSON.parse(text) as { cluster?: object; steps: object[] };
+  for (const [index, directive] of directives) if (mayHavePattern(directive)) json.steps[index] = stepOf(directive);
+  if (seed !== undefined) json.cluster = { ...json.cluster, seed };
+  return JSON.stringify(json);
+}
