@@ -5,6 +5,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Timeline } from '../src/history/timeline.ts';
+import { countValue, parseArguments, readArgumentsOrExit, UsageError } from './arguments.ts';
 import { inApp } from './bench-app.ts';
 import { inBrowser } from './bench-browser.ts';
 import { CONFIG, exploring, forgetPlans, perEvent, seeking, seeksIn, type Figure } from './bench-sections.ts';
@@ -22,12 +23,7 @@ interface Options {
 }
 
 async function main(): Promise<void> {
-  const options = readOptions(process.argv.slice(2));
-  if (typeof options === 'string') {
-    process.stderr.write(`${options}\n\n${USAGE}\n`);
-    process.exitCode = 2;
-    return;
-  }
+  const options = readArgumentsOrExit(USAGE, readOptions);
   const say = (text: string): void => void (options.json || process.stdout.write(`${text}\n`));
   const engine = options.pageOnly ? {} : await ofEngine(options, say);
   const page = options.nodeOnly ? undefined : await inApp(options.rounds);
@@ -43,23 +39,23 @@ async function ofEngine(options: Options, say: (text: string) => void): Promise<
   return { figures, browser };
 }
 
-function readOptions(args: readonly string[]): Options | string {
+function readOptions(args: readonly string[]): Options {
   let options: Options = { events: 100_000, rounds: 7, long: 3_000_000, json: false, nodeOnly: false, pageOnly: false };
-  for (let i = 0; i < args.length; i++) {
-    const name = args[i]!;
+  const given = parseArguments(args, {
+    command: 'bench',
+    flags: ['--json', '--node', '--page', '--quick'],
+    values: ['--events', '--rounds', '--long'],
+  });
+  for (const option of given.options) {
+    const { name } = option;
     if (name === '--json') options = { ...options, json: true };
     else if (name === '--node') options = { ...options, nodeOnly: true };
     else if (name === '--page') options = { ...options, pageOnly: true };
     else if (name === '--quick') options = { ...options, events: 30_000, rounds: 3, long: 500_000 };
-    else if (name === '--events' || name === '--rounds' || name === '--long') {
-      const value = Number(args[++i]);
-      const least = name === '--rounds' ? 1 : 1000;
-      if (!Number.isSafeInteger(value) || value < least)
-        return `${name} is ${args[i] ?? 'missing'}; expected a whole number from ${least}.`;
-      options = { ...options, [name.slice(2)]: value };
-    } else return `${name} is not an option.`;
+    else options = { ...options, [name.slice(2)]: countValue(option, name === '--rounds' ? 1 : 1000) };
   }
-  return options.nodeOnly && options.pageOnly ? '--node and --page cannot be used together.' : options;
+  if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
+  return options;
 }
 
 /** Whether late events cost more than early ones: the last tenth of a run ten times as long, beside its second tenth. */

@@ -6,10 +6,13 @@ import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
 import { FROZEN_VERSIONS } from '../src/engines/load.ts';
 import { ENGINE_VERSION } from '../src/trace/version.ts';
+import { parseArguments, readArgumentsOrExit } from './arguments.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const ENTRY = fileURLToPath(new URL('../src/worker/engine.ts', import.meta.url));
 const FILE = `src/engines/engine-${ENGINE_VERSION}.frozen.js`;
+
+readArgumentsOrExit(`npm run freeze\n\n  Builds the current engine into ${FILE}.`, (args) => parseArguments(args, { command: 'freeze' }));
 
 const built = await build({
   root: ROOT,

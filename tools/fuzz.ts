@@ -7,8 +7,18 @@ import type { ProtocolName } from '../src/sim/config.ts';
 import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type Outcome } from '../src/sim/search/run-seed.ts';
 import { shrink, type Found } from '../src/sim/search/shrink.ts';
 import { countOutcome, emptyTally, marksByCount, mergeTallies, type Tally } from '../src/sim/search/tally.ts';
-import { ALL_SWITCHES, describeSwitch, switchesOf, type AnySwitch } from '../src/sim/switches.ts';
+import { describeSwitch, switchesOf, type AnySwitch } from '../src/sim/switches.ts';
 import { foundTitle, toScenario } from '../src/scenario/write-scenario.ts';
+import {
+  choiceValue,
+  countValue,
+  invalidValue,
+  parseArguments,
+  rangeValue,
+  readArgumentsOrExit,
+  textValue,
+  UsageError,
+} from './arguments.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
@@ -22,7 +32,7 @@ const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NA
   --all          go on after something is found, and count what is found by which check
   --minutes M    begins no more seeds after so long
   --minimize     prints what was found, made smaller, as a scenario
-  --out FILE     writes that scenario; where FILE ends in .json, header, inputs and violation
+  -o, --out FILE writes that scenario; where FILE ends in .json, header, inputs and violation
   --json         the result as JSON on standard output`;
 
 interface Options {
@@ -47,101 +57,50 @@ type ToJob = { readonly kind: 'go'; readonly job: number; readonly options: Opti
 const REPORT_EVERY = 25;
 
 function main(): void {
-  const options = readOptions(process.argv.slice(2));
-  if (typeof options === 'string') {
-    process.stderr.write(`${options}\n\n${USAGE}\n`);
-    process.exitCode = 2;
-    return;
-  }
+  const options = readArgumentsOrExit(USAGE, readOptions);
   void runJobs(options).then((tally) => finish(options, tally));
 }
 
-/** The options, or what was not understood. */
-function readOptions(args: readonly string[]): Options | string {
-  const options = {
-    first: 1,
-    last: 1000,
-    protocol: 'multi-paxos' as Options['protocol'],
-    switches: [] as AnySwitch[],
-    jobs: 1,
-    maxEvents: SEARCH_DEFAULTS.maxEvents,
-    all: false,
-    minutes: null as number | null,
-    minimize: false,
-    progress: false,
-    out: null as string | null,
-    json: false,
-  };
-  for (let i = 0; i < args.length; i++) {
-    const name = args[i]!;
-    if (name === '--all') options.all = true;
-    else if (name === '--json') options.json = true;
-    else if (name === '--progress') options.progress = true;
-    else if (name === '--minimize') options.minimize = true;
-    else {
-      const wrong = readValue(options, name, args[++i]);
-      if (wrong !== null) return wrong;
-    }
-  }
-  const { protocol, switches } = options;
-  if (protocol !== 'multi-paxos' && options.progress) return '--progress is for multi-paxos only.';
-  if (protocol === 'both') return switches.length === 0 ? options : '--switch needs one protocol; found both.';
-  const other = switches.find((s) => !switchesOf(protocol).includes(s));
-  if (other !== undefined) return `--switch is ${other}; expected one of ${switchesOf(protocol).join(', ')}.`;
-  return options;
-}
+const DEFAULTS: Options = {
+  first: 1,
+  last: 1000,
+  protocol: 'multi-paxos',
+  switches: [],
+  jobs: 1,
+  maxEvents: SEARCH_DEFAULTS.maxEvents,
+  all: false,
+  minutes: null,
+  minimize: false,
+  progress: false,
+  out: null,
+  json: false,
+};
 
-function readValue(
-  o: {
-    protocol: Options['protocol'];
-    first: number;
-    last: number;
-    switches: AnySwitch[];
-    jobs: number;
-    maxEvents: number;
-    minutes: number | null;
-    out: string | null;
-  },
-  name: string,
-  value: string | undefined,
-): string | null {
-  const number = value !== undefined && /^\d{1,10}$/.test(value) ? Number(value) : null;
-  switch (name) {
-    case '--seeds': {
-      const range = /^(\d{1,10})\.\.(\d{1,10})$/.exec(value ?? '');
-      if (range === null || Number(range[1]) > Number(range[2])) return `--seeds is ${value ?? 'missing'}; expected a range like 1..1000.`;
-      o.first = Number(range[1]);
-      o.last = Number(range[2]);
-      return null;
-    }
-    case '--switch':
-      if (value === undefined) return `--switch is missing; expected one of ${ALL_SWITCHES.join(', ')}.`;
-      o.switches.push(value as AnySwitch); // checked when the protocol is known
-      return null;
-    case '--protocol':
-      if (value !== 'multi-paxos' && value !== 'raft' && value !== 'both')
-        return `--protocol is ${value ?? 'missing'}; expected multi-paxos, raft or both.`;
-      o.protocol = value;
-      return null;
-    case '--jobs':
-      if (number === null || number < 1 || number > 64) return `--jobs is ${value ?? 'missing'}; expected 1 to 64.`;
-      o.jobs = number;
-      return null;
-    case '--events':
-      if (number === null || number < 100 || number > 1_000_000) return `--events is ${value ?? 'missing'}; expected 100 to 1000000.`;
-      o.maxEvents = number;
-      return null;
-    case '--minutes':
-      if (number === null || number < 1 || number > 10_000) return `--minutes is ${value ?? 'missing'}; expected 1 to 10000.`;
-      o.minutes = number;
-      return null;
-    case '--out':
-      if (value === undefined) return '--out is missing its file.';
-      o.out = value;
-      return null;
-    default:
-      return `${name} is not an option.`;
+function readOptions(args: readonly string[]): Options {
+  const { options } = parseArguments(args, {
+    command: 'fuzz',
+    flags: ['--all', '--json', '--progress', '--minimize'],
+    values: ['--seeds', '--switch', '--protocol', '--jobs', '--events', '--minutes', '--out'],
+  });
+  let o = DEFAULTS;
+  for (const option of options) {
+    const { name } = option;
+    if (name === '--switch') continue; // read below, when the protocol is known
+    if (name === '--seeds') o = { ...o, ...rangeValue(option) };
+    else if (name === '--protocol') o = { ...o, protocol: choiceValue(option, ['multi-paxos', 'raft', 'both']) };
+    else if (name === '--jobs') o = { ...o, jobs: countValue(option, 1, 64) };
+    else if (name === '--events') o = { ...o, maxEvents: countValue(option, 100, 1_000_000) };
+    else if (name === '--minutes') o = { ...o, minutes: countValue(option, 1, 10_000) };
+    else if (name === '--out') o = { ...o, out: textValue(option, 'file') };
+    else o = { ...o, [name.slice(2)]: true };
+    if (o.first > o.last) invalidValue(option, 'a range like 1..1000');
   }
+  const { protocol } = o;
+  if (protocol !== 'multi-paxos' && o.progress) throw new UsageError('--progress is for multi-paxos only.');
+  const switches = options.filter((option) => option.name === '--switch');
+  if (protocol !== 'both') return { ...o, switches: switches.map((option) => choiceValue(option, switchesOf(protocol))) };
+  if (switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
+  return o;
 }
 
 // Job i runs the seeds first + i, first + i + jobs, …; when one finds something, the others go on only to the seeds below it.

@@ -12,6 +12,7 @@ import { Meter } from '../src/sim/measure/meter.ts';
 import { foresee, predict } from '../src/sim/measure/model.ts';
 import { measureValue, type Sweep } from '../src/sim/measure/sweep.ts';
 import { makeWorld, type World } from '../src/sim/world.ts';
+import { parseArguments, readArgumentsOrExit } from './arguments.ts';
 import { comparisonText } from './measure-protocols.ts';
 
 const WARM_UP = ms(2_000);
@@ -341,7 +342,8 @@ function churn(): void {
 }
 
 // With topics or links as arguments, only those comparisons.
-const asked = process.argv.slice(2);
+const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${TOPICS.join(', ')}\n  LINK   a link copied in Compare`;
+const asked = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
 if (asked.length === 0) {
   messagesPerCommand();
   basicAndMulti();

@@ -6,8 +6,9 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
+import { readArgumentsOrExit } from './arguments.ts';
 import { requireBrowser } from './browser.mjs';
-import { chosenOf, readOptions, type Options } from './pictures/command-line.ts';
+import { chosenOf, readOptions, USAGE, type Options } from './pictures/command-line.ts';
 import { STATES } from './pictures/states.ts';
 import { take, type Outcome, type Work } from './pictures/take.ts';
 
@@ -63,8 +64,7 @@ function report(name: string, { failures, seen, differs }: Outcome): readonly st
   return lines;
 }
 
-const options = readOptions(process.argv.slice(2));
-if (typeof options === 'string') refuse(options);
+const options = readArgumentsOrExit(USAGE, readOptions);
 const names = chosenOf(Object.keys(STATES), options.only);
 if (typeof names === 'string') refuse(names);
 if (!existsSync(join(ROOT, 'dist/index.html'))) refuse('There is no built page in dist; run npm run build first.');

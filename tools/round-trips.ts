@@ -1,18 +1,15 @@
 // npm run round-trips [-- --seeds 1..1000]: every ready world, every lesson, and random runs by their seeds: saved, opened, executed again, and the
 // digests compared. Exit 1 where one differs.
+import { parseArguments, rangeValue, readArgumentsOrExit } from './arguments.ts';
 import { READY, tripOfReady, tripOfSeed, type RoundTrip } from './round-trip.ts';
 
-const SEEDS = /^(\d{1,9})\.\.(\d{1,9})$/;
-
-function main(args: readonly string[]): number {
-  const found = args[0] === '--seeds' ? args[1] : args.length === 0 ? '1..1000' : undefined;
-  const range = SEEDS.exec(found ?? '');
-  if (range === null) {
-    console.error(`Found ${args.join(' ') || 'nothing'}; expected --seeds FIRST..LAST, as in --seeds 1..1000.`);
-    return 2;
-  }
+function main(): number {
+  const ranges = readArgumentsOrExit('npm run round-trips -- [--seeds FIRST..LAST]', (args) =>
+    parseArguments(args, { command: 'round-trips', values: ['--seeds'] }).options.map(rangeValue),
+  );
+  const { first, last } = ranges.at(-1) ?? { first: 1, last: 1000 };
   const trips: RoundTrip[] = READY.map(tripOfReady);
-  for (let seed = Number(range[1]); seed <= Number(range[2]); seed++) {
+  for (let seed = first; seed <= last; seed++) {
     trips.push(tripOfSeed(seed));
     if (trips.length % 100 === 0) process.stderr.write(`${trips.length} runs\n`);
   }
@@ -25,4 +22,4 @@ function main(args: readonly string[]): number {
   return wrong.length === 0 ? 0 : 1;
 }
 
-process.exitCode = main(process.argv.slice(2));
+process.exitCode = main();

@@ -6,6 +6,7 @@ import type { ProtocolName } from '../src/sim/config.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../src/sim/search/run-seed.ts';
 import { shrink, type Found } from '../src/sim/search/shrink.ts';
 import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../src/sim/switches.ts';
+import { choiceValue, countValue, parseArguments, readArgumentsOrExit } from './arguments.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 
@@ -46,12 +47,7 @@ interface Row extends Rule {
 }
 
 async function main(): Promise<void> {
-  const options = readOptions(process.argv.slice(2));
-  if (typeof options === 'string') {
-    process.stderr.write(`${options}\n\n${USAGE}\n`);
-    process.exitCode = 2;
-    return;
-  }
+  const options = readArgumentsOrExit(USAGE, readOptions);
   const rows: Row[] = [];
   let next = 0;
   const work = async (): Promise<void> => {
@@ -62,24 +58,22 @@ async function main(): Promise<void> {
   process.exitCode = rows.every((r) => r.seeds.every((s) => s !== null)) ? 0 : 1;
 }
 
-function readOptions(args: readonly string[]): Options | string {
+function readOptions(args: readonly string[]): Options {
   let o: Options = { searches: 20, switches: RULES, jobs: 2, json: false };
-  for (let i = 0; i < args.length; i++) {
-    const name = args[i]!;
-    if (name === '--json') o = { ...o, json: true };
-    else if (name === '--switch' || name === '--protocol') {
-      const value = args[++i] ?? 'missing';
-      const field = name === '--switch' ? 'name' : 'protocol';
-      const switches = o.switches.filter((rule) => rule[field] === value);
-      if (switches.length === 0)
-        return `${name} is ${value}; expected one of ${[...new Set(o.switches.map((rule) => rule[field]))].join(', ')}.`;
-      o = { ...o, switches };
-    } else if (name === '--searches' || name === '--jobs') {
-      const value = Number(args[++i]);
-      const most = name === '--jobs' ? 64 : 100;
-      if (!Number.isSafeInteger(value) || value < 1 || value > most) return `${name} is ${args[i] ?? 'missing'}; expected 1 to ${most}.`;
-      o = name === '--jobs' ? { ...o, jobs: value } : { ...o, searches: value };
-    } else return `${name} is not an option.`;
+  const given = parseArguments(args, {
+    command: 'switches',
+    flags: ['--json'],
+    values: ['--switch', '--protocol', '--searches', '--jobs'],
+  });
+  for (const option of given.options) {
+    if (option.name === '--json') o = { ...o, json: true };
+    else if (option.name === '--jobs') o = { ...o, jobs: countValue(option, 1, 64) };
+    else if (option.name === '--searches') o = { ...o, searches: countValue(option, 1, 100) };
+    else {
+      const field = option.name === '--switch' ? 'name' : 'protocol';
+      const value = choiceValue(option, [...new Set(o.switches.map((rule) => rule[field]))]);
+      o = { ...o, switches: o.switches.filter((rule) => rule[field] === value) };
+    }
   }
   return o;
 }

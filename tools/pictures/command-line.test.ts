@@ -8,9 +8,10 @@ test('forms and states are chosen by name or by how they begin; what does not fi
     forms: [{ name: 'hall-light' }, { name: 'hall-dark' }, { name: 'phone-dark' }],
   });
   expect(readOptions(['--out', 'a'])).toMatchObject({ only: [], against: '', forms: { length: 12 } });
-  expect(readOptions([])).toMatch(/^There is no --out/);
-  expect(readOptions(['--out', 'a', '--forms', 'tablet'])).toMatch(/^Found the form tablet; expected/);
-  expect(readOptions(['--size', '3'])).toMatch(/^Found --size/);
+  expect(() => readOptions([])).toThrow(/^There is no --out/);
+  expect(() => readOptions(['--out', 'a', '--forms', 'tablet'])).toThrow(/^Found the form tablet; expected/);
+  expect(() => readOptions(['--size', '3'])).toThrow(/^--size is no option/);
+  expect(readOptions(['-o', 'a', '--only=dialog-'])).toMatchObject({ out: 'a', only: ['dialog-'] });
   const all = ['stage-one', 'stage-one-way', 'dialog-keys'];
   expect(chosenOf(all, ['stage-one'])).toEqual(['stage-one']);
   expect(chosenOf(all, ['stage-'])).toEqual(['stage-one', 'stage-one-way']);

@@ -1,4 +1,5 @@
 // The command line of `npm run pictures`, read: where pictures go, which states, in which forms, and what they are compared with.
+import { parseArguments, UsageError } from '../arguments.ts';
 import { FORMS, type Form } from './forms.ts';
 
 export interface Options {
@@ -12,28 +13,26 @@ export interface Options {
 
 export const USAGE = 'npm run pictures -- --out DIR [--only NAME,…] [--forms desk-light,…] [--against DIR]';
 
-/** What to do, or a sentence that says what was not understood. */
-export function readOptions(words: readonly string[]): Options | string {
+/** @throws UsageError */
+export function readOptions(args: readonly string[]): Options {
+  const { options } = parseArguments(args, { command: 'pictures', values: ['--out', '--only', '--forms', '--against'] });
   const given = new Map<string, string>();
-  for (let i = 0; i < words.length; i += 2) {
-    const [name, value] = [words[i]!, words[i + 1]];
-    if (!['--out', '--only', '--forms', '--against'].includes(name)) return `Found ${name}; expected ${USAGE}.`;
-    if (value === undefined || value.startsWith('--')) return `${name} has no value; expected ${USAGE}.`;
+  for (const { name, value } of options) {
+    if (value === undefined || value.startsWith('--')) throw new UsageError(`${name} has no value.`);
     given.set(name, value);
   }
   const out = given.get('--out');
-  if (out === undefined) return `There is no --out; expected ${USAGE}.`;
+  if (out === undefined) throw new UsageError('There is no --out.');
   const forms = formsNamed(list(given.get('--forms')));
-  if (typeof forms === 'string') return forms;
   return { out, only: list(given.get('--only')), forms, against: given.get('--against') ?? '' };
 }
 
 const list = (text = ''): readonly string[] => text.split(',').filter((part) => part !== '');
 
-function formsNamed(names: readonly string[]): readonly Form[] | string {
+function formsNamed(names: readonly string[]): readonly Form[] {
   if (names.length === 0) return FORMS;
   const unknown = names.find((name) => !FORMS.some((f) => f.name.startsWith(name)));
-  if (unknown !== undefined) return `Found the form ${unknown}; expected some of ${FORMS.map((f) => f.name).join(', ')}.`;
+  if (unknown !== undefined) throw new UsageError(`Found the form ${unknown}; expected some of ${FORMS.map((f) => f.name).join(', ')}.`);
   return FORMS.filter((f) => names.some((name) => f.name.startsWith(name)));
 }
 

@@ -1,14 +1,17 @@
-// Records the pins from a checkout of a release. Run it in the project's root: npx tsx tools/pins/record.ts CHECKOUT
+// Records the pins from a checkout of a release. Run it in the project's root.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArguments, readArgumentsOrExit, UsageError } from '../arguments.ts';
 import { CASES, LIBRARY_FILE, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
 import { listFields, parseOutput } from './json-output.ts';
 
-const [checkout] = parseArgs({ allowPositionals: true }).positionals;
-if (checkout === undefined) throw new Error('Expected the path of a release checkout with its packages installed.');
+const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (args) => {
+  const { positionals } = parseArguments(args, { command: 'record', allowPositionals: true });
+  if (positionals.length !== 1) throw new UsageError('Expected the path of a release checkout with its packages installed.');
+  return positionals[0]!;
+});
 
 const pins = Object.entries(CASES).map(([command, level]): Pin => {
   const [script, ...args] = splitCommand(command);

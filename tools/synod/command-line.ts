@@ -2,9 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readMicros } from '../../src/scenario/words.ts';
-import { EXPORTS, type ExportId } from '../../src/trace/exports/formats.ts';
+import { asksForHelp, choiceValue, invalidValue, parseArguments, textValue, UsageError, type Option } from '../arguments.ts';
 import {
-  BOUND_NAMES,
   COMMAND_NAMES,
   COMMANDS,
   FORMATS,
@@ -13,7 +12,6 @@ import {
   HTML,
   KINDS,
   LESSON,
-  SVG,
   type BoundName,
   type CalledAs,
   type Command,
@@ -31,7 +29,7 @@ export interface Options {
   readonly until: number | null;
   readonly every: number;
   readonly event: number | null;
-  readonly format: ExportId | typeof HTML | typeof SVG | typeof LESSON | null;
+  readonly format: (typeof FORMATS)[number] | null;
   readonly out: string | null;
   readonly branch: string | null;
   readonly events: boolean;
@@ -45,8 +43,6 @@ export interface Options {
   readonly bounds: Readonly<Partial<Record<BoundName, number>>>;
 }
 
-type Draft = { -readonly [K in keyof Options]: Options[K] } & { files: string[]; bounds: Partial<Record<BoundName, number>> };
-
 /** What to do, what to say, or what was not understood. */
 export type Understood =
   | { readonly kind: 'do'; readonly options: Options }
@@ -56,40 +52,44 @@ export type Understood =
 export function readCommandLine(args: readonly string[], calledAs: CalledAs): Understood {
   const [word, ...rest] = args;
   const command = COMMAND_NAMES.find((c) => c === (word === 'help' ? rest[0] : word));
-  const asksForHelp = args.includes('--help') || args.includes('-h') || word === 'help';
-  if (asksForHelp || (word === undefined && calledAs !== 'synod'))
+  if (asksForHelp(args) || word === 'help' || (word === undefined && calledAs !== 'synod'))
     return { kind: 'say', text: command === undefined ? help(calledAs) : helpOf(command, calledAs) };
   if (word === '--version') return { kind: 'say', text: version() };
   // Installed, the program’s name alone opens the laboratory.
   if (calledAs === 'synod' && (word === undefined || word.startsWith('--'))) return readCommandLine(['lab', ...args], calledAs);
   if (command === undefined)
     return { kind: 'wrong', why: `${word} is not a command; expected one of ${COMMAND_NAMES.join(', ')}.`, see: '--help' };
-  const options = readOptions(command, rest);
-  return typeof options === 'string' ? { kind: 'wrong', why: options, see: `${command} --help` } : { kind: 'do', options };
+  try {
+    return { kind: 'do', options: readOptions(command, rest) };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { kind: 'wrong', why: error.message, see: `${command} --help` };
+  }
 }
 
 const version = (): string => (JSON.parse(readFileSync(join(TOP, 'package.json'), 'utf8')) as { readonly version: string }).version;
 
-const FLAGS = ['events', 'json', 'progress'] as const;
+/** The options without a value, and the settings that they stand for. */
+const FLAGS: Readonly<Partial<Record<OptionName, Partial<Options>>>> = {
+  '--events': { events: true },
+  '--json': { json: true },
+  '--progress': { progress: true },
+  '--no-open': { browser: false },
+};
 
-function readOptions(name: CommandName, words: readonly string[]): Options | string {
+function readOptions(name: CommandName, args: readonly string[]): Options {
   const command: Command = COMMANDS[name];
-  const o: Draft = { ...NONE, command: name, files: [], bounds: {} };
-  let named = false; // after `--`, a name may begin as an option does
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i]!;
-    const flag = FLAGS.find((f) => word === `--${f}`);
-    if (word === '--' && !named) named = true;
-    else if (named || !word.startsWith('--')) o.files.push(word);
-    else if (!(command.options as readonly string[]).includes(word)) return `${word} is no option of ${name}.`;
-    else if (flag !== undefined) o[flag] = true;
-    else if (word === '--no-open') o.browser = false;
-    else {
-      const wrong = takeValue(o, word as OptionName, words[++i]);
-      if (wrong !== null) return wrong;
-    }
-  }
-  return misfit(o, command) ?? o;
+  const given = parseArguments(args, {
+    command: name,
+    flags: command.options.filter((option) => option in FLAGS),
+    values: command.options.filter((option) => !(option in FLAGS)),
+    allowPositionals: true,
+  });
+  let options: Options = { ...NONE, command: name, files: given.positionals, bounds: {} };
+  for (const option of given.options) options = { ...options, ...(FLAGS[option.name] ?? readValue(option, options)) };
+  const problem = misfit(options, command);
+  if (problem !== null) throw new UsageError(problem);
+  return options;
 }
 
 const NONE: Omit<Options, 'command' | 'files' | 'bounds'> = {
@@ -120,32 +120,37 @@ function misfit({ command, files, format, branch }: Options, { files: [least, mo
   return null;
 }
 
-const VALUES = { '--out': 'file', '--branch': 'name', '--can': 'condition' } as const;
-const isBound = (name: OptionName): name is BoundName => (BOUND_NAMES as readonly string[]).includes(name);
-
-function takeValue(o: Draft, name: OptionName, value: string | undefined): string | null {
-  const found = value ?? 'missing';
-  if (name === '--seed') {
-    if (!/^\d{1,9}$/.test(found)) return `--seed is ${found}; expected a whole number up to 999999999.`;
-    o.seed = Number(found);
-  } else if (name === '--port') {
-    if (!/^\d{1,5}$/.test(found) || Number(found) > 65_535) return `--port is ${found}; expected a whole number up to 65535.`;
-    o.port = Number(found);
-  } else if (name === '--event' || isBound(name)) {
-    if (!/^\d{1,9}$/.test(found)) return `${name} is ${found}; expected a whole number up to 999999999.`;
-    if (isBound(name)) o.bounds[name] = Number(found);
-    else o.event = Number(found);
-  } else if (name === '--format') {
-    const format = found === HTML || found === SVG || found === LESSON ? found : EXPORTS.find((e) => e.id === found)?.id;
-    if (format === undefined) return `--format is ${found}; expected one of ${FORMATS.join(', ')}.`;
-    o.format = format;
-  } else if (name === '--out' || name === '--branch' || name === '--can') {
-    if (value === undefined) return `${name} is missing its ${VALUES[name]}.`;
-    o[name === '--out' ? 'out' : name === '--can' ? 'can' : 'branch'] = value;
-  } else {
-    const micros = readMicros(found);
-    if (micros === null || (name === '--every' && micros === 0)) return `${name} is ${found}; expected a time like 500ms or 2.5s.`;
-    o[name === '--until' ? 'until' : 'every'] = micros;
+function readValue(option: Option<OptionName>, { bounds }: Options): Partial<Options> {
+  switch (option.name) {
+    case '--seed':
+      return { seed: wholeNumber(option) };
+    case '--event':
+      return { event: wholeNumber(option) };
+    case '--port':
+      return { port: wholeNumber(option, 65_535) };
+    case '--format':
+      return { format: choiceValue(option, FORMATS) };
+    case '--out':
+      return { out: textValue(option, 'file') };
+    case '--branch':
+      return { branch: textValue(option, 'name') };
+    case '--can':
+      return { can: textValue(option, 'condition') };
+    case '--until':
+      return { until: duration(option, 0) };
+    case '--every':
+      return { every: duration(option, 1) };
+    default:
+      return { bounds: { ...bounds, [option.name]: wholeNumber(option) } };
   }
-  return null;
+}
+
+const wholeNumber = (option: Option, max = 999_999_999): number =>
+  /^\d+$/.test(option.value ?? '') && Number(option.value) <= max
+    ? Number(option.value)
+    : invalidValue(option, `a whole number up to ${max}`);
+
+function duration(option: Option, minMicros: number): number {
+  const micros = readMicros(option.value ?? '');
+  return micros !== null && micros >= minMicros ? micros : invalidValue(option, 'a time like 500ms or 2.5s');
 }

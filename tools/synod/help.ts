@@ -18,7 +18,7 @@ export const HTML = 'html';
 export const SVG = 'svg';
 /** The run with its bookmarks as a lesson’s text. */
 export const LESSON = 'lesson';
-export const FORMATS: readonly string[] = [...EXPORTS.map((e) => e.id), SVG, HTML, LESSON];
+export const FORMATS = [...EXPORTS.map((e) => e.id), SVG, HTML, LESSON] as const;
 /** What can be made of lessons. */
 export const KINDS: readonly string[] = HANDOUTS.map((h) => h.id);
 const PICTURE = 'The cluster and its log at one moment, for a slide or a page.';
@@ -38,7 +38,7 @@ export const BOUNDS = {
   '--states': 'states',
 } as const satisfies Readonly<Record<string, Fault | 'slots' | 'states'>>;
 export type BoundName = keyof typeof BOUNDS;
-export const BOUND_NAMES = Object.keys(BOUNDS) as readonly BoundName[];
+const BOUND_NAMES = Object.keys(BOUNDS) as readonly BoundName[];
 
 export interface Command {
   /** What stands after its name. */
@@ -202,7 +202,7 @@ const OPTIONS: Readonly<Record<OptionName, string>> = {
   '--event':
     '--event N     the moment of svg, or where explore begins: after so many events; the last one otherwise. Of html: where it opens',
   '--format': '--format F    in which form',
-  '--out': '--out FILE    write there, whole or not at all; standard output otherwise, or with -',
+  '--out': '--out FILE    or -o FILE: write there, whole or not at all; standard output otherwise, or with -',
   '--events': '--events      every event, not only the landmarks; of explore, every step of each history',
   ...boundHelp(),
   '--can': '--can C       can this condition still come true? (SCENARIO.md, Conditions)',
@@ -249,8 +249,10 @@ export const help = (calledAs: CalledAs): string =>
     listed(['SCENARIO', 'TRACE', 'CHALLENGE', 'EVENTS', 'FORMAT', 'KIND', 'LESSON']),
     '',
     ...Object.values(OPTIONS).map((text) => `  ${text}`),
-    '  --help        this, or the help of one command',
+    '  --help        or -h: this, or the help of one command',
     '  --version     which Synod this is',
+    '',
+    '  A value follows its option after a space or an equals sign: --seed 3, --seed=3. Arguments after -- are file names.',
     '',
     codes('something is: digests differ, a goal is not reached, a rule or an invariant does not hold, a lesson has mistakes'),
   ].join('\n');
