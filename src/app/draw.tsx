@@ -3,6 +3,7 @@ import '../ui/tokens.css';
 import '../ui/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx';
 import { keepFocus } from '../ui/kit/focus-back.ts';
 import { Shell } from '../ui/shell/Shell.tsx';
 import { installConsole } from './console.ts';
@@ -17,9 +18,9 @@ export function drawPage(): void {
   installConsole();
   createRoot(document.getElementById('root')!).render(
     <StrictMode>
-      <Failure>
+      <ErrorBoundary fallback={(error, retry) => <Failure error={error} retry={retry} />}>
         <Shell />
-      </Failure>
+      </ErrorBoundary>
     </StrictMode>,
   );
 }

@@ -9,7 +9,7 @@ import type { Fallback, OpeningProgress } from '../worker/protocol.ts';
 import { wasTaken } from './others.ts';
 import { rememberRun, startFrom } from './tab.ts';
 import { shownNow } from './leaving.ts';
-import { dismissNotice, showNotice, useRunState } from './run-state.ts';
+import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
 import { TrueSpeed } from './true-speed.ts';
 
 /** Paints frames in this window. `painted`: one is on the screen, and the next may come. */
@@ -20,6 +20,7 @@ export function paintWith(painted: () => void): void {
     // Whoever plays says how fast; while it stands still, the speed is the one that was chosen here.
     publish: ({ frame, playing, speed, live }) => useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) }),
     painted,
+    onPaintError: reportDisplayError,
   });
 }
 

@@ -14,13 +14,14 @@ const message = (event: number, at: number, nextAt: number | null, rest: Partial
 
 /** A page with a hand-cranked clock and animation frames. */
 function setUp() {
-  const page = { now: 0, queue: [] as (() => void)[], published: [] as number[], painted: 0 };
+  const page = { now: 0, queue: [] as (() => void)[], published: [] as number[], painted: 0, errors: [] as unknown[] };
   const source = new FrameSource();
   source.connect({
     schedule: (run) => page.queue.push(run),
     now: () => page.now,
     publish: (m) => page.published.push(m.frame.event),
     painted: () => page.painted++,
+    onPaintError: (error) => page.errors.push(error),
   });
   const turn = (millis = 16): void => {
     page.now += millis;
@@ -93,4 +94,19 @@ describe('FrameSource', () => {
     expect(page.published.at(-1)).toBe(29);
     expect(page.painted).toBe(30);
   });
+});
+
+it('keeps painting and acknowledging frames when one painter throws, and reports the error once', () => {
+  const { page, source, turn } = setUp();
+  const error = new Error('broken painter');
+  const seen = new Set<number>();
+  source.onPaint(() => {
+    throw error;
+  });
+  source.onPaint((frame) => seen.add(frame.event));
+  for (const event of [1, 2]) {
+    source.accept(message(event, event * 1000, null, { playing: true }));
+    turn();
+  }
+  expect([[...seen], page.painted, page.errors]).toEqual([[1, 2], 2, [error]]);
 });

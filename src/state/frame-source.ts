@@ -16,6 +16,8 @@ export interface FrameSourceHost {
   publish(message: FrameMessage): void;
   /** The frame is on the screen: the next may come. */
   painted(): void;
+  /** Called the first time that each painter throws. */
+  onPaintError(error: unknown): void;
 }
 
 /** While playing, React gets a frame at most every so often; painters get each. Faster than real time nobody reads along: figures are to be legible. */
@@ -29,6 +31,7 @@ const MICROS_PER_MILLI = 1000;
 export class FrameSource {
   #host: FrameSourceHost | null = null;
   #painters = new Set<Painter>();
+  #failedPainters = new WeakSet<Painter>();
   #hearers = new Set<(message: FrameMessage) => void>();
   #message: FrameMessage | null = null;
   /** The playhead when `#since` (real ms) was. */
@@ -132,7 +135,15 @@ export class FrameSource {
     this.#dirty = false;
     this.#publish(message, host);
     const t = this.virtualNow();
-    for (const paint of this.#painters) paint(message.frame, t);
+    for (const paint of this.#painters) {
+      try {
+        paint(message.frame, t);
+      } catch (error) {
+        // The worker waits for the frame to be acknowledged, so an escaping error would freeze every panel.
+        if (!this.#failedPainters.has(paint)) host.onPaintError(error);
+        this.#failedPainters.add(paint);
+      }
+    }
     return t;
   }
 

@@ -64,3 +64,15 @@ export function showNotice(notice: PageNotice): void {
 export function dismissNotice(id: string): void {
   useRunState.setState((said) => ({ notices: said.notices.filter((n) => n.id !== id) }));
 }
+
+/** Reports an error that broke one part of the display. */
+export function reportDisplayError(error: unknown): void {
+  console.error(error);
+  showNotice({
+    id: 'display-error',
+    tone: 'error',
+    title: 'Part of the page could not be shown',
+    text: `Your run is not affected. ${String(error)}`,
+    action: { label: 'Reload the page', run: () => location.reload() },
+  });
+}

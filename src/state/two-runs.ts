@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import type { Micros } from '../base/units.ts';
 import type { Frame } from '../view/frame.ts';
 import { FrameSource } from './frame-source.ts';
+import { reportDisplayError } from './run-state.ts';
 import { browserFrames, pacedFrames } from './paced-frames.ts';
 
 /** Both runs at one time; until `nextAt` nothing happens in either. Null: they are at their end. */
@@ -50,6 +51,7 @@ export function beginTwoRuns(until: Micros, at: Micros, speed: number, ask: (que
       now: () => performance.now(),
       publish: ({ frame }) => useTwoRuns.setState(({ frames: [a, b] }) => ({ frames: i === 0 ? [frame, b] : [a, frame] })),
       painted: () => undefined,
+      onPaintError: reportDisplayError,
     }),
   );
   Object.assign(talk, { ask, waits: false, next: null, last: null });

@@ -1,7 +1,8 @@
 // The panel that holds the log or the space–time diagram in its place: one at a time, chosen in its head and remembered. Where a lesson points at
 // the log, the log is what is there.
-import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import { lazy, useEffect, useRef, useState } from 'react';
 import { showBeside, useChoices, type Choices } from '../../state/choices.ts';
+import { PanelBoundary } from '../kit/Boundaries.tsx';
 import { KeyHint } from '../kit/KeyHint.tsx';
 import { Segmented } from '../kit/Segmented.tsx';
 import { LogGrid } from './LogGrid.tsx';
@@ -14,9 +15,9 @@ export function LogPanel() {
   const heading = <Which value={beside} chosen={chosen} onChosen={setChosen} />;
   if (beside === 'log') return <LogGrid heading={heading} />;
   return (
-    <Suspense fallback={<div className="kit-panel" aria-hidden />}>
+    <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showBeside('log')}>
       <SpaceTime heading={heading} />
-    </Suspense>
+    </PanelBoundary>
   );
 }
 

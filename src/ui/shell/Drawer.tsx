@@ -1,9 +1,10 @@
 // The drawer beside the stage: a frame with title and close, around what the rail has opened. Its contents are loaded when first wanted.
-import { lazy, Suspense, useEffect, useLayoutEffect, useRef, type ComponentType, type ReactNode, type RefObject } from 'react';
+import { lazy, useEffect, useLayoutEffect, useRef, type ComponentType, type RefObject } from 'react';
 import { ChartSpline, PlugZap, X } from 'lucide-react';
 import { powerFailure } from '../../state/actions.ts';
 import { closeDrawer, openDialog, useChoices, type Drawer as DrawerName } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { PanelBoundary } from '../kit/Boundaries.tsx';
 import { Button, IconButton } from '../kit/Button.tsx';
 import { giveFocusBack, placeOfFocus } from '../kit/focus-back.ts';
 import { Segmented } from '../kit/Segmented.tsx';
@@ -95,9 +96,9 @@ function Frame({ name, sheet, came }: FrameProps) {
       {/* By name: a drawer opened anew begins at its top. It can be scrolled by keyboard also where nothing in it takes focus. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
         {name === 'disks' && sheet && <PowerFailure />}
-        <Waiting>
+        <PanelBoundary loading={<p className="drawer-waiting">Loading</p>}>
           <Content />
-        </Waiting>
+        </PanelBoundary>
       </div>
     </aside>
   );
@@ -119,10 +120,6 @@ function useFocusTaken(name: DrawerName, came: RefObject<boolean>) {
     ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
   }, [name, came]);
   return ref;
-}
-
-function Waiting({ children }: { readonly children: ReactNode }) {
-  return <Suspense fallback={<p className="drawer-waiting">Loading</p>}>{children}</Suspense>;
 }
 
 function Tabs({ name, among }: { readonly name: DrawerName; readonly among: readonly DrawerName[] }) {

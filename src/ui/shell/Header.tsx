@@ -1,5 +1,5 @@
 // The top line: which world, whether it holds, where it is kept, and what can be done with the run as a whole.
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import {
   CircleQuestionMark,
   Download,
@@ -20,6 +20,7 @@ import {
 import { copyLink, save } from '../../state/actions.ts';
 import { nextTheme, openDialog, toggleDrawer, useChoices } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { NoticeBoundary } from '../kit/Boundaries.tsx';
 import { Button, IconButton } from '../kit/Button.tsx';
 import { HeaderAct } from './HeaderAct.tsx';
 import { Menu } from '../kit/Menu.tsx';
@@ -79,9 +80,9 @@ export function Header({ mode }: { readonly mode: LayoutMode }) {
             <HeaderAct icon={FolderOpen} word="Open" label="Open a saved run" keys="open" onClick={chooseFile} />
             <PanelsMenu />
           </span>
-          <Suspense fallback={<Button icon={Presentation}>Present</Button>}>
+          <NoticeBoundary loading={<Button icon={Presentation}>Present</Button>}>
             <PresentMenu />
-          </Suspense>
+          </NoticeBoundary>
           <HeaderAct icon={THEME_ICON[theme]} word="Theme" label={`Theme: ${THEME_SAYS[theme]}`} keys="theme" onClick={nextTheme} />
         </>
       )}

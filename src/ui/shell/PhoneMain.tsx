@@ -1,10 +1,11 @@
 // The main area of a phone: the stage, and one panel with tabs; or, while something is read, that, and above it what it speaks of: the stage, the log
 // or the events. A drawer comes in the panel's place. phone.css says where the two stand.
-import { lazy, Suspense, type ComponentType } from 'react';
+import { lazy, type ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
 import { useGuide, type Guide } from '../../state/assigned.ts';
 import { useChoices, type PhoneTab, type PhoneView } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { NoticeBoundary, PanelBoundary } from '../kit/Boundaries.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { FirstStep } from '../start/FirstStep.tsx';
 import { Bookmarked, NowStrip } from '../start/NowStrip.tsx';
@@ -54,9 +55,9 @@ function Part({ name }: { readonly name: PanelName }) {
   const { Content } = PANELS[name];
   return (
     <div className="phone-part" data-part={name}>
-      <Suspense fallback={<PanelComing />}>
+      <PanelBoundary loading={<PanelComing />}>
         <Content />
-      </Suspense>
+      </PanelBoundary>
     </div>
   );
 }
@@ -82,9 +83,11 @@ function Below() {
   const chosen = useChoices((c) => c.phoneTab);
   return (
     <div className="phone-below">
-      <FirstStep />
-      <Bookmarked />
-      <NowStrip />
+      <NoticeBoundary>
+        <FirstStep />
+        <Bookmarked />
+        <NowStrip />
+      </NoticeBoundary>
       <PhoneTabs label="Panels" names={TABS} value={chosen === 'lesson' ? 'log' : chosen} onChange={chooseTab} />
     </div>
   );

@@ -1,12 +1,13 @@
 // The page: top line, rail, drawer, main area, time. Everything that is always there, whatever is shown.
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, useEffect, useState } from 'react';
 import { useChoices } from '../../state/choices.ts';
-import { useBrought } from '../../state/own-lessons.ts';
 import { useAsking } from '../../state/replacing.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { NoticeBoundary, PanelBoundary } from '../kit/Boundaries.tsx';
 import { useMenu } from '../kit/menu.ts';
 import { Stage } from '../stage/Stage.tsx';
 import { Transport } from '../transport/Transport.tsx';
+import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
 import { Header } from './Header.tsx';
 import { useLayoutMode, usePhoneShape, type LayoutMode } from './layout-mode.ts';
@@ -25,22 +26,6 @@ const PhoneMain = lazy(async () => ({ default: (await import('./PhoneMain.tsx'))
 const Timeline = lazy(async () => ({ default: (await import('../timeline/Timeline.tsx')).Timeline }));
 const MenuPopup = lazy(async () => ({ default: (await import('../kit/MenuPopup.tsx')).MenuPopup }));
 const TooltipPopup = lazy(async () => ({ default: (await import('../kit/TooltipPopup.tsx')).TooltipPopup }));
-const KeysDialog = lazy(async () => ({ default: (await import('./KeysDialog.tsx')).KeysDialog }));
-const UntilDialog = lazy(async () => ({ default: (await import('../transport/UntilDialog.tsx')).UntilDialog }));
-const ExportDialog = lazy(async () => ({ default: (await import('../export/ExportDialog.tsx')).ExportDialog }));
-const LinkDialog = lazy(async () => ({ default: (await import('./LinkDialog.tsx')).LinkDialog }));
-const BranchesDialog = lazy(async () => ({ default: (await import('../branches/BranchesDialog.tsx')).BranchesDialog }));
-const BookmarkDialog = lazy(async () => ({ default: (await import('../notes/BookmarkDialog.tsx')).BookmarkDialog }));
-const MeasureDialog = lazy(async () => ({ default: (await import('../measure/MeasureDialog.tsx')).MeasureDialog }));
-const RulesDialog = lazy(async () => ({ default: (await import('../rules/RulesDialog.tsx')).RulesDialog }));
-const AssignDialog = lazy(async () => ({ default: (await import('../homework/AssignDialog.tsx')).AssignDialog }));
-const GradesDialog = lazy(async () => ({ default: (await import('../homework/GradesDialog.tsx')).GradesDialog }));
-const PracticeDialog = lazy(async () => ({ default: (await import('../practice/PracticeDialog.tsx')).PracticeDialog }));
-const HandoutsDialog = lazy(async () => ({ default: (await import('../handouts/HandoutsDialog.tsx')).HandoutsDialog }));
-const OtherLogDialog = lazy(async () => ({ default: (await import('../other-log/OtherLogDialog.tsx')).OtherLogDialog }));
-const CompareDialog = lazy(async () => ({ default: (await import('../compare/CompareDialog.tsx')).CompareDialog }));
-const BroughtLesson = lazy(async () => ({ default: (await import('../lesson/BroughtLesson.tsx')).BroughtLesson }));
-const WhatIfDialog = lazy(async () => ({ default: (await import('../what-if/WhatIfDialog.tsx')).WhatIfDialog }));
 const ReplaceDialog = lazy(async () => ({ default: (await import('./ReplaceDialog.tsx')).ReplaceDialog }));
 
 export function Shell() {
@@ -53,10 +38,10 @@ export function Shell() {
   if (hall)
     return (
       <>
-        <Suspense fallback={null}>
+        <PanelBoundary>
           <Hall />
-          {ownWindow && <LiveRegion />}
-        </Suspense>
+        </PanelBoundary>
+        <NoticeBoundary>{ownWindow && <LiveRegion />}</NoticeBoundary>
         <AskToReplace />
         <Popups />
       </>
@@ -70,22 +55,24 @@ export function Shell() {
         {phone && shape === 'lying' ? (
           <PhoneRail />
         ) : (
-          <Suspense fallback={null}>
+          <NoticeBoundary>
             <Bands />
-          </Suspense>
+          </NoticeBoundary>
         )}
         {embed ? <EmbedMiddle /> : <Middle mode={mode} />}
         <footer id="time" className="shell-time" tabIndex={-1} data-part="time">
-          <Transport mode={mode} embed={embed} />
-          <Suspense fallback={<div className="shell-track" />}>
+          <NoticeBoundary>
+            <Transport mode={mode} embed={embed} />
+          </NoticeBoundary>
+          <NoticeBoundary loading={<div className="shell-track" />}>
             <Timeline />
-          </Suspense>
+          </NoticeBoundary>
         </footer>
         {phone && shape !== 'lying' && <PhoneRail />}
       </div>
-      <Suspense fallback={null}>
+      <NoticeBoundary>
         <LiveRegion />
-      </Suspense>
+      </NoticeBoundary>
       <OpenFile />
       <DropZone />
       <Dialogs />
@@ -101,12 +88,12 @@ function Middle({ mode }: { readonly mode: LayoutMode }) {
     <div className="shell-middle">
       {!phone && <Rail />}
       {!phone && (
-        <Suspense fallback={null}>
+        <NoticeBoundary>
           <Drawer />
-        </Suspense>
+        </NoticeBoundary>
       )}
       <main id="main" className="shell-main" tabIndex={-1}>
-        <Suspense fallback={null}>{phone ? <PhoneMain /> : <Workspace mode={mode} />}</Suspense>
+        <PanelBoundary>{phone ? <PhoneMain /> : <Workspace mode={mode} />}</PanelBoundary>
         <NoticeArea />
         <Opening />
       </main>
@@ -121,7 +108,9 @@ function EmbedMiddle() {
     <div className="shell-middle">
       <main id="main" className="shell-main" tabIndex={-1}>
         <h1 className="unseen">{title === '' ? 'Synod' : title}</h1>
-        <Stage />
+        <PanelBoundary>
+          <Stage />
+        </PanelBoundary>
         <NoticeArea />
         <Opening />
       </main>
@@ -145,54 +134,13 @@ function Opening() {
       setLong(false);
     };
   }, [opens]);
-  return <Suspense fallback={null}>{(stopped || (opens && long)) && <WaysOut />}</Suspense>;
-}
-
-function Dialogs() {
-  const keys = useChoices((c) => c.dialog === 'keys');
-  const until = useChoices((c) => c.dialog === 'until');
-  const link = useChoices((c) => c.dialog === 'link');
-  const exporting = useChoices((c) => c.dialog === 'export');
-  const branches = useChoices((c) => c.dialog === 'branches');
-  const bookmark = useChoices((c) => c.dialog === 'bookmark');
-  const measure = useChoices((c) => c.dialog === 'measure');
-  const compare = useChoices((c) => c.dialog === 'compare');
-  const raft = useChoices((c) => c.dialog === 'raft');
-  const assign = useChoices((c) => c.dialog === 'assign');
-  const grades = useChoices((c) => c.dialog === 'grades');
-  const rules = useChoices((c) => c.dialog === 'rules');
-  const whatIf = useChoices((c) => c.dialog === 'what-if');
-  const practice = useChoices((c) => c.dialog === 'practice');
-  const handouts = useChoices((c) => c.dialog === 'handouts');
-  const otherLog = useChoices((c) => c.dialog === 'other-log');
-  const brought = useBrought((b) => b.lesson !== null);
-  return (
-    <Suspense fallback={null}>
-      {keys && <KeysDialog />}
-      {until && <UntilDialog />}
-      {link && <LinkDialog />}
-      {exporting && <ExportDialog />}
-      {branches && <BranchesDialog />}
-      {bookmark && <BookmarkDialog />}
-      {measure && <MeasureDialog />}
-      {compare && <CompareDialog />}
-      {raft && <CompareDialog first="costs" />}
-      {assign && <AssignDialog />}
-      {grades && <GradesDialog />}
-      {rules && <RulesDialog />}
-      {whatIf && <WhatIfDialog />}
-      {practice && <PracticeDialog />}
-      {handouts && <HandoutsDialog />}
-      {otherLog && <OtherLogDialog />}
-      {brought && <BroughtLesson />}
-    </Suspense>
-  );
+  return <NoticeBoundary>{(stopped || (opens && long)) && <WaysOut />}</NoticeBoundary>;
 }
 
 /** In a lecture too: a lesson may go on with another run. */
 function AskToReplace() {
   const asked = useAsking((a) => a.question !== null);
-  return <Suspense fallback={null}>{asked && <ReplaceDialog />}</Suspense>;
+  return <NoticeBoundary>{asked && <ReplaceDialog />}</NoticeBoundary>;
 }
 
 /** Menus and tooltips, loaded once there is something on the stage, or with the first menu. */
@@ -201,10 +149,10 @@ function Popups() {
   const started = useRunState((s) => s.frame !== null);
   if (!started && !wanted) return null;
   return (
-    <Suspense fallback={null}>
+    <NoticeBoundary>
       <MenuPopup />
       <TooltipPopup />
-    </Suspense>
+    </NoticeBoundary>
   );
 }
 

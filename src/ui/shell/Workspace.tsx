@@ -1,11 +1,12 @@
 // The main area with room: stage beside log over events; left of it what is read: a lesson, an assignment, the lecturer's notes. On an upright tablet
 // the stage stands over the others. The inspector has its place beside the events where there is room; otherwise it comes in their place, and where
 // they are closed it lies over a corner. So selecting moves nothing. Panels can be resized, closed, and brought back at the right edge.
-import { lazy, Suspense, type ReactNode } from 'react';
+import { lazy, type ReactNode } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { select } from '../../state/actions.ts';
-import { useGuide, type Guide } from '../../state/assigned.ts';
-import { setPanelOpen, useChoices, type PanelName } from '../../state/choices.ts';
+import { showSheet, useGuide, type Guide } from '../../state/assigned.ts';
+import { leaveLesson, setPanelOpen, useChoices, type PanelName } from '../../state/choices.ts';
+import { NoticeBoundary, PanelBoundary } from '../kit/Boundaries.tsx';
 import { PanelClose } from '../kit/Panel.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { FirstStep } from '../start/FirstStep.tsx';
@@ -57,9 +58,9 @@ export function Workspace({ mode }: { readonly mode: LayoutMode }) {
     <div className="workspace">
       {mode === 'tablet' ? <Stacked guide={guide} open={open} /> : <SideBySide guide={guide} open={open} />}
       {open.floats && (
-        <Suspense fallback={null}>
+        <NoticeBoundary>
           <FloatingInspector />
-        </Suspense>
+        </NoticeBoundary>
       )}
       <ClosedPanels />
     </div>
@@ -138,7 +139,11 @@ function ReadBeside({ guide, open }: PanelsProps) {
 
 /** What is read beside the cluster. */
 export function GuidePanel({ guide }: { readonly guide: Guide }) {
-  return <Suspense fallback={null}>{guide === 'lecture' ? <Desk /> : guide === 'assignment' ? <TaskSheet /> : <LessonPlayer />}</Suspense>;
+  return (
+    <PanelBoundary key={guide} onClose={guide === 'lesson' ? leaveLesson : guide === 'assignment' ? () => showSheet(false) : undefined}>
+      {guide === 'lecture' ? <Desk /> : guide === 'assignment' ? <TaskSheet /> : <LessonPlayer />}
+    </PanelBoundary>
+  );
 }
 
 /** Stage, and under it a line that says what is seen and what to try. */
@@ -146,11 +151,15 @@ function StageColumn() {
   return (
     <div className="workspace-column" data-part="stage">
       <div className="workspace-stage">
-        <Stage />
+        <PanelBoundary>
+          <Stage />
+        </PanelBoundary>
       </div>
-      <FirstStep />
-      <Bookmarked />
-      <NowStrip />
+      <NoticeBoundary>
+        <FirstStep />
+        <Bookmarked />
+        <NowStrip />
+      </NoticeBoundary>
     </div>
   );
 }
@@ -170,9 +179,9 @@ function Side({ open, orientation, log = '45%' }: SideProps) {
       {open.log && (
         <Panel id="log" minSize="20%" defaultSize={lower ? log : '100%'}>
           <Closable name="log">
-            <Suspense fallback={<PanelComing />}>
+            <PanelBoundary loading={<PanelComing />}>
               <LogPanel />
-            </Suspense>
+            </PanelBoundary>
           </Closable>
         </Panel>
       )}
@@ -193,9 +202,9 @@ function Lower({ open }: { readonly open: OpenPanels }) {
       {open.events && (
         <Panel id="events" minSize="30%">
           <Closable name="events">
-            <Suspense fallback={<PanelComing />}>
+            <PanelBoundary loading={<PanelComing />}>
               <EventList />
-            </Suspense>
+            </PanelBoundary>
           </Closable>
         </Panel>
       )}
@@ -204,9 +213,9 @@ function Lower({ open }: { readonly open: OpenPanels }) {
         <Panel id="inspector" minSize="30%">
           {/* Closing it is selecting nothing: it comes again with the next selection. Where it shows nothing, its place is given up. */}
           <Part name="inspector" onClose={closeInspector}>
-            <Suspense fallback={null}>
+            <PanelBoundary>
               <Inspector />
-            </Suspense>
+            </PanelBoundary>
           </Part>
         </Panel>
       )}
