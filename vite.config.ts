@@ -23,7 +23,12 @@ export default defineConfig({
   base: './',
   plugins: [react(), oldest(), standAlone(), main, offline()],
   worker: { format: 'es', plugins: () => [workers] },
-  build: { target: TARGETS, sourcemap: false },
+  // The timing check would flag the nested builds of the workers and the stand-alone page, which are expected to dominate.
+  build: { target: TARGETS, sourcemap: false, rolldownOptions: { checks: { bundlerTimings: false } } },
+  // Browsers store runs per origin, so the port of npm start must never change.
+  preview: { port: 5173 },
+  // A separate origin keeps unfinished code away from stored runs and from the production build's service worker.
+  server: { port: 5180 },
   test: {
     maxWorkers: availableParallelism(),
     tags: [

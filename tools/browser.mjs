@@ -50,7 +50,9 @@ export function onPath(names = NAMES) {
 }
 
 async function byPlaywright() {
-  const { status } = run('npx', ['playwright', 'install', '--with-deps', 'chromium'], { timeout: 600_000 });
+  const { status } = run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', '--with-deps', 'chromium'], {
+    timeout: 600_000,
+  });
   return status === 0 ? playwrights() : null;
 }
 

@@ -2,7 +2,7 @@
 // where nothing is packed and nothing needs building; where Synod is installed from a git address or a folder, npm was started elsewhere.
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
-import { install, ROOT, run } from './setup.mjs';
+import { install, ROOT, run, VITE } from './setup.mjs';
 
 const { npm_lifecycle_event: event, INIT_CWD: startedIn = ROOT } = process.env;
 const way = relative(ROOT, startedIn);
@@ -11,7 +11,7 @@ const startedHere = !way.startsWith('..') && !isAbsolute(way);
 if (event !== 'prepare' || !startedHere) {
   if (!existsSync(`${ROOT}node_modules/vite`)) install();
   for (const config of [[], ['--config', 'tools/package/vite-config.ts']]) {
-    const { status } = run(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn', ...config]);
+    const { status } = run(process.execPath, [VITE, 'build', '--logLevel', 'warn', ...config]);
     if (status !== 0) process.exit(status ?? 1);
   }
 }

@@ -1,40 +1,42 @@
-// What every command needs first: a Node that is new enough, and the packages of the lock file. Plain JavaScript, since nothing is installed yet.
+// Checks the Node version, installs dependencies and runs child processes. Plain JavaScript, because it runs before anything is installed.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** The project's folder. */
+/** The project's folder, with a trailing separator. */
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
-const OLDEST = [20, 19];
-/** Says which lock file the installed packages belong to. */
+export const VITE = 'node_modules/vite/bin/vite.js';
+const MIN_NODE_VERSION = [20, 19];
+/** Holds the hash of the lock file from which node_modules was installed. */
 const STAMP = `${ROOT}node_modules/.synod-lock`;
 
-/** Ends the process with a sentence where Node is too old. */
+/** Exits with an explanation if Node is too old. */
 export function requireNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > OLDEST[0] || (major === OLDEST[0] && minor >= OLDEST[1])) return;
-  console.error(`Synod needs Node ${OLDEST.join('.')} or newer; this is Node ${process.versions.node}.`);
+  if (major > MIN_NODE_VERSION[0] || (major === MIN_NODE_VERSION[0] && minor >= MIN_NODE_VERSION[1])) return;
+  console.error(`Synod needs Node ${MIN_NODE_VERSION.join('.')} or newer; this is Node ${process.versions.node}.`);
   process.exit(2);
 }
 
-/** Installs the packages of the lock file, unless they are there already. */
+/** Installs dependencies unless they already match the lock file. */
 export function install() {
   const lock = createHash('sha256')
     .update(readFileSync(`${ROOT}package-lock.json`))
     .digest('hex');
   if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === lock) return;
-  console.log('Installing the packages of the lock file.');
-  const { status } = run('npm', ['ci', '--no-audit', '--no-fund']);
+  console.log('Installing dependencies.');
+  // On Windows, npm is a batch file and needs a shell. The command contains no path, so nothing needs quoting.
+  const { status } = run('npm ci --include=dev --no-audit --no-fund', [], { shell: true });
   if (status !== 0) {
-    console.error(`npm ci ended with ${status}; its own words above say why.`);
+    console.error(`npm ci failed with exit code ${status}. See its output above.`);
     process.exit(status ?? 1);
   }
   mkdirSync(`${ROOT}node_modules`, { recursive: true });
   writeFileSync(STAMP, lock);
 }
 
-/** Runs a command in the project's folder, its output on ours. */
+/** Runs a program in the project's folder. No shell is involved, so paths and arguments may contain spaces. */
 export function run(command, args, options = {}) {
-  return spawnSync(command, args, { cwd: ROOT, stdio: 'inherit', shell: process.platform === 'win32', ...options });
+  return spawnSync(command, args, { cwd: ROOT, stdio: 'inherit', ...options });
 }

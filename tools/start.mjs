@@ -1,10 +1,17 @@
-// `npm start`: sets up and serves the app, and says where. On a fresh machine it needs Node and nothing else.
+// `npm start` serves the production build; `npm run dev` (--dev) starts the development server. Other options go to Vite.
 import { spawn } from 'node:child_process';
-import { install, requireNode, ROOT } from './setup.mjs';
+import { buildIfStale } from './build-if-stale.mjs';
+import { install, requireNode, ROOT, VITE } from './setup.mjs';
+
+const args = process.argv.slice(2);
+const without = (flag) => args.filter((arg) => arg !== flag);
+const dev = args.includes('--dev');
 
 requireNode();
 install();
-const args = ['node_modules/vite/bin/vite.js', ...process.argv.slice(2)];
-const vite = spawn(process.execPath, args, { cwd: ROOT, stdio: 'inherit' });
+if (!dev && !buildIfStale({ force: args.includes('--force') })) process.exit(1);
+
+const command = dev ? without('--dev') : ['preview', ...without('--force')];
+const vite = spawn(process.execPath, [VITE, ...command], { cwd: ROOT, stdio: 'inherit' });
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => vite.kill(signal));
 vite.on('exit', (code) => process.exit(code ?? 0));

@@ -2,7 +2,7 @@
 // development server has none.
 import { createHash } from 'node:crypto';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { OFFLINE_WORKER } from '../../src/state/offline.ts';
 
@@ -26,7 +26,7 @@ export function offline(): Plugin {
 async function filesIn(folder: string): Promise<ReadonlyMap<string, Buffer>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((e) => e.isFile()).map((e) => join(e.parentPath, e.name));
-  const names = paths.map((path) => path.slice(folder.length + 1)).filter((name) => name !== OFFLINE_WORKER);
+  const names = paths.map((path) => relative(folder, path).replaceAll(sep, '/')).filter((name) => name !== OFFLINE_WORKER);
   return new Map(await Promise.all(names.sort().map(async (name) => [name, await readFile(join(folder, name))] as const)));
 }
 

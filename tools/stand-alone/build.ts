@@ -85,7 +85,13 @@ const buildOnce = (): ReturnType<typeof build> =>
       assetsInlineLimit: Number.MAX_SAFE_INTEGER,
       cssCodeSplit: false,
       modulePreload: false,
-      rolldownOptions: { input: `${ROOT}src/app/alone.tsx`, output: { format: 'iife', codeSplitting: false } },
+      rolldownOptions: {
+        input: `${ROOT}src/app/alone.tsx`,
+        output: { format: 'iife', codeSplitting: false },
+        // Vite's preload helper refers to import.meta, but a single script has nothing to preload.
+        transform: { define: { 'import.meta': '{}' } },
+        checks: { bundlerTimings: false },
+      },
     },
   });
 

@@ -1,0 +1,37 @@
+// Rebuilds dist/ when it does not match the sources. Compares contents, because a checkout or a copy can set any modification time.
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, run, VITE } from './setup.mjs';
+
+const SOURCES = ['src', 'public', 'tools', 'index.html', 'vite.config.ts', 'tsconfig.json', 'package.json', 'package-lock.json'];
+/** Holds the hashes of the sources and the output of the last successful build. */
+const STAMP = `${ROOT}node_modules/.synod-build`;
+
+/** Returns false if the build failed. */
+export function buildIfStale({ force = false } = {}) {
+  // Hashed before building, so that an edit made during the build causes another build.
+  const sources = hashFiles(SOURCES);
+  const stamp = () => `${sources} ${hashFiles(['dist'])}`;
+  if (!force && existsSync(STAMP) && readFileSync(STAMP, 'utf8') === stamp()) return true;
+  console.log('Building the page.');
+  const env = { ...process.env, NODE_ENV: 'production' };
+  if (run(process.execPath, [VITE, 'build', '--logLevel', 'warn'], { env }).status !== 0) return false;
+  writeFileSync(STAMP, stamp());
+  return true;
+}
+
+function hashFiles(paths) {
+  const hash = createHash('sha256');
+  for (const path of paths.flatMap(listFiles)) hash.update(`${path}\0`).update(readFileSync(join(ROOT, path)));
+  return hash.digest('hex');
+}
+
+function listFiles(path) {
+  const stats = statSync(join(ROOT, path), { throwIfNoEntry: false });
+  if (stats === undefined) return [];
+  if (!stats.isDirectory()) return [path];
+  return readdirSync(join(ROOT, path))
+    .sort()
+    .flatMap((name) => listFiles(join(path, name)));
+}

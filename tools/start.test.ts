@@ -1,0 +1,99 @@
+// Runs the real setup scripts in a small project whose Vite and npm only record their arguments.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { resolveConfig } from 'vite';
+
+const FAKE_VITE = `
+const fs = require('node:fs');
+console.log(['vite', ...process.argv.slice(2)].join(' '));
+if (process.argv[2] === 'build') {
+  if (fs.existsSync('src/broken.ts')) process.exit(1);
+  fs.mkdirSync('dist', { recursive: true });
+  fs.writeFileSync('dist/index.html', 'page');
+}`;
+const BUILD = 'vite build --logLevel warn';
+
+let project = '';
+
+function write(path: string, text: string) {
+  mkdirSync(dirname(join(project, path)), { recursive: true });
+  writeFileSync(join(project, path), text, { mode: 0o755 });
+}
+
+function node(...args: string[]) {
+  const env = { ...process.env, PATH: join(project, 'bin') + delimiter + process.env['PATH'], npm_lifecycle_event: 'prepack' };
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd: project, env, encoding: 'utf8' });
+  return { status, calls: stdout.split(/\r?\n/).filter((line) => /^(vite|npm)\b/.test(line)) };
+}
+
+const start = (...args: string[]) => node('tools/start.mjs', ...args);
+
+beforeEach(() => {
+  project = mkdtempSync(join(tmpdir(), 'My Courses & Labs '));
+  for (const name of readdirSync(import.meta.dirname).filter((name) => name.endsWith('.mjs')))
+    cpSync(join(import.meta.dirname, name), join(project, 'tools', name));
+  write('node_modules/vite/bin/vite.js', FAKE_VITE);
+  write('bin/npm', '#!/bin/sh\necho npm $1\n');
+  write('bin/npm.cmd', '@echo npm %1\r\n');
+  write('package-lock.json', '{}');
+  write('src/main.ts', 'first');
+});
+afterEach(() => rmSync(project, { recursive: true }));
+
+describe('npm start', () => {
+  it('installs and builds once, and passes options to the server', () => {
+    expect(start()).toEqual({ status: 0, calls: ['npm ci', BUILD, 'vite preview'] });
+    expect(start('--port', '8000', '--host').calls).toEqual(['vite preview --port 8000 --host']);
+    expect(start('--force').calls).toEqual([BUILD, 'vite preview']);
+  });
+
+  it.each([
+    ['a source file changed', () => write('src/main.ts', 'other')],
+    ['a source file was deleted', () => rmSync(join(project, 'src/main.ts'))],
+    ['the build was deleted', () => rmSync(join(project, 'dist'), { recursive: true })],
+  ])('rebuilds after %s', (_name, change) => {
+    start();
+    change();
+    expect(start().calls).toEqual([BUILD, 'vite preview']);
+  });
+
+  it('does not serve an outdated page after a failed build', () => {
+    start();
+    write('src/broken.ts', '');
+    expect(start()).toEqual({ status: 1, calls: [BUILD] });
+    expect(start()).toEqual({ status: 1, calls: [BUILD] });
+  });
+
+  it('keeps the origin under which released versions stored their runs', async () => {
+    const { preview } = await resolveConfig({ root: dirname(import.meta.dirname) }, 'serve', 'production', 'production', true);
+    expect([preview.host ?? 'localhost', preview.port]).toEqual(['localhost', 5173]);
+  });
+});
+
+it('npm run dev starts the development server without building', () => {
+  expect(start('--dev', '--open').calls).toEqual(['npm ci', 'vite --open']);
+});
+
+describe('on simulated Windows', () => {
+  it('runs a Node that is installed under Program Files', () => {
+    symlinkSync(dirname(process.execPath), join(project, 'Program Files'), 'junction');
+    write(
+      'windows.cjs',
+      `const path = require('node:path');
+       process.execPath = path.resolve('Program Files', path.basename(process.execPath));
+       process.env.comspec ??= '/bin/sh';
+       Object.defineProperty(process, 'platform', { value: 'win32' });`,
+    );
+    expect(node('-r', './windows.cjs', 'tools/package.mjs')).toEqual({ status: 0, calls: [BUILD, expect.stringContaining('--config')] });
+    expect(node('-r', './windows.cjs', 'tools/start.mjs')).toEqual({ status: 0, calls: ['npm ci', BUILD, 'vite preview'] });
+  });
+
+  it('checks out LF line endings with core.autocrlf=true', () => {
+    const files = ['src/lessons/course/gaps.md', 'src/paxos/SPEC.md', 'tools/start.mjs', '.ci/run'];
+    execFileSync('git', ['-c', 'core.autocrlf=true', 'checkout-index', `--prefix=${project}/clone/`, ...files]);
+    expect(files.filter((file) => readFileSync(join(project, 'clone', file), 'utf8').includes('\r'))).toEqual([]);
+  });
+});
