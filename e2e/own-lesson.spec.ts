@@ -52,7 +52,7 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
     await expect(player.getByRole('heading', { name: 'Three copies of one log' })).toBeVisible();
     await change(field, 'run until leader n1', 'run untl leader n1');
     const mistakes = drawer.getByRole('region', { name: 'Mistakes' });
-    await expect(mistakes).toContainText('Line 12. Found “untl”');
+    await expect(mistakes).toContainText('Line 13. Found “untl”');
     await mistakes.getByRole('button').click();
     await expect(field).toBeFocused();
     await change(field, 'run untl leader n1', 'run until leader n1');
@@ -63,7 +63,7 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
     await change(field, 'command x=1\nrun until acknowledged x=1', 'command y=7\nrun until acknowledged y=7');
     await expect.poll(async () => (await lab.frame()).log.truth[0]?.text).toBe('y=7');
     await change(field, 'run until acknowledged y=7', 'run until acknowledged z=9 within 1s');
-    await expect(drawer.getByRole('region', { name: 'Mistakes' })).toContainText('Line 14. “acknowledged z=9” did not come within 1s');
+    await expect(drawer.getByRole('region', { name: 'Mistakes' })).toContainText('Line 15. “acknowledged z=9” did not come within 1s');
     await change(field, 'run until acknowledged z=9 within 1s', 'run until acknowledged y=7');
     await expect(drawer).toContainText('No mistakes.');
   });

@@ -1,20 +1,45 @@
 // What Moodle questions and printed pages share: the markup of lessons as HTML, and the picture of a moment.
 import { strToU8 } from 'fflate';
-import { spansOf } from '../lessons/markup.ts';
+import { isVoidElement, parseBlocks, parseInline, type MarkupElement, type MarkupNode } from '../lessons/markup.ts';
 import { toBase64url } from '../trace/packed.ts';
 import type { Frame } from '../view/frame.ts';
 import { pictureOf } from '../view/picture/draw-picture.ts';
 import { escape, toSvg } from '../view/picture/to-svg.ts';
 
-const TAGS = { text: '', code: 'code', term: 'em' } as const;
+const CELL_STYLE = 'border:1px solid #8b94a2;padding:0.2em 0.6em';
+/** Inline styles, because a Moodle question has no style sheet of its own. */
+const STYLES: Readonly<Partial<Record<MarkupElement['tag'], string>>> = {
+  table: 'border-collapse:collapse;margin:0 0 0.8em',
+  th: CELL_STYLE,
+  td: CELL_STYLE,
+  blockquote: 'margin:0 0 0.8em;padding-left:0.8em;border-left:3px solid #8b94a2',
+  pre: 'padding:0.5em;border:1px solid #d8dde4;white-space:pre-wrap',
+  img: 'width:auto;max-width:100%',
+};
 
-/** `code` and *terms* as HTML; everything else as the text that it is. */
-export const htmlOf = (text: string): string =>
-  spansOf(text)
-    .map((s) => (s.kind === 'text' ? escape(s.text) : `<${TAGS[s.kind]}>${escape(s.text)}</${TAGS[s.kind]}>`))
+function render(node: MarkupNode): string {
+  if (typeof node === 'string') return escape(node);
+  const attributes = Object.entries({ ...node.attributes, style: STYLES[node.tag] })
+    .map(([name, value]) => (value === undefined ? '' : ` ${name}="${escape(value)}"`))
     .join('');
+  return isVoidElement(node)
+    ? `<${node.tag}${attributes} />`
+    : `<${node.tag}${attributes}>${node.children.map(render).join('')}</${node.tag}>`;
+}
 
-export const paragraphs = (texts: readonly string[]): string => texts.map((t) => `<p>${htmlOf(t)}</p>`).join('\n');
+/** Inline Markdown as HTML. */
+export const htmlOf = (markdown: string): string => parseInline(markdown).map(render).join('');
+
+/** Block Markdown as HTML. */
+export const paragraphs = (blocks: readonly string[]): string => blocks.flatMap(parseBlocks).map(render).join('\n');
+
+/** Like `paragraphs`, but the first paragraph has no `<p>`, so it continues the line before it. */
+export const runInParagraphs = (blocks: readonly string[]): string =>
+  blocks
+    .flatMap(parseBlocks)
+    .flatMap((node, i) => (i === 0 && typeof node !== 'string' && node.tag === 'p' ? node.children : node))
+    .map(render)
+    .join('');
 
 export interface Picture {
   /** An SVG file, in base64. */

@@ -7,7 +7,7 @@ const STYLE = `
 body { max-width: 180mm; margin: 0 auto; padding: 8mm; color: #141922; background: #fff; font: 11pt/1.45 Inter, system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif; }
 h1 { margin: 0 0 2mm; font-size: 18pt; line-height: 1.2; }
 h2 { margin: 7mm 0 2mm; font-size: 13pt; break-after: avoid; }
-h3 { margin: 4mm 0 1mm; font-size: 11pt; break-after: avoid; }
+h3, h4 { margin: 4mm 0 1mm; font-size: 11pt; break-after: avoid; }
 p { margin: 0 0 2mm; }
 ul, ol { margin: 0 0 3mm; padding-left: 6mm; }
 li { margin-bottom: 1mm; break-inside: avoid; }
@@ -25,6 +25,7 @@ img { display: block; width: 100%; height: auto; margin: 3mm 0; border: 0.3mm so
 .facts dt { color: #5a6473; }
 .facts dd { margin: 0; }
 .note { color: #5a6473; }
+@media print { a::after { content: ' (' attr(href) ')'; overflow-wrap: anywhere; } }
 @media screen { .page, .lesson + .lesson { margin-top: 12mm; padding-top: 8mm; border-top: 0.3mm solid #d8dde4; } }
 `;
 

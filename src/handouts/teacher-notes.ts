@@ -4,7 +4,7 @@ import { minutesOf } from '../lessons/minutes.ts';
 import { QUESTIONS } from '../lessons/questions.ts';
 import { rightOf } from '../lessons/right-answer.ts';
 import { escape } from '../view/picture/to-svg.ts';
-import { htmlOf } from './markup.ts';
+import { htmlOf, runInParagraphs } from './markup.ts';
 import { pageOf } from './page.ts';
 
 export const teacherNotesOf = (lessons: readonly Lesson[]): Generator<string> =>
@@ -15,7 +15,7 @@ function* notes(lessons: readonly Lesson[]): Generator<string> {
     yield `<section class="lesson">
 <h1>${escape(lesson.title)}</h1>
 <dl class="facts">
-<dt>Aim</dt><dd>${htmlOf(lesson.about)}</dd>
+<dt>Aim</dt><dd>${runInParagraphs(lesson.intro)}</dd>
 <dt>Time</dt><dd>about ${minutesOf(lesson)} minutes for one who reads alone</dd>
 ${answers(lesson)}</dl>
 ${lesson.stops.map(stopOf).join('')}</section>
@@ -44,9 +44,9 @@ function questionOf(question: Question): string {
   const { text, reason } = rightOf(question);
   const wrong = question.options.filter((o) => !o.right);
   return `<p><strong>Ask:</strong> ${htmlOf(question.ask)}</p>
-<p><strong>Right:</strong> ${htmlOf(text)} – ${htmlOf(reason)}</p>
+<div><strong>Right:</strong> ${htmlOf(text)} – ${runInParagraphs([reason])}</div>
 <h3>What students get wrong</h3>
 <ul>
-${wrong.map((o) => `<li>“${htmlOf(o.text)}”${o.reply === '' ? '' : ` – ${htmlOf(o.reply)}`}</li>`).join('\n')}
+${wrong.map((o) => `<li>“${htmlOf(o.text)}”${o.reply === '' ? '' : ` – ${runInParagraphs([o.reply])}`}</li>`).join('\n')}
 </ul>`;
 }

@@ -14,7 +14,7 @@ function* sheets(lessons: readonly Lesson[]): Generator<string> {
     yield `<section class="lesson">
 <h1>${escape(lesson.title)}</h1>
 <p class="who">Name <span></span> Date <span></span></p>
-<p>${htmlOf(lesson.about)}</p>
+${paragraphs(lesson.intro)}
 <p class="note">Each question has a page of its own. Answer it, and say why, before you turn the page: the next one tells what happened.</p>
 `;
     yield* questions(lesson);

@@ -1,7 +1,7 @@
 // A lesson as a lecture: each stop is a cue. Its title is the sentence for the class, its text the lecturer's notes, its question is asked.
 import { ABOUT_LIMITS, type Bookmark, type BookmarkQuestion } from '../history/about.ts';
 import type { Lesson } from './lesson.ts';
-import { plainText } from './markup.ts';
+import { plainBlocks, plainText } from './markup.ts';
 import { shownOrder } from './order.ts';
 import { rightOf } from './right-answer.ts';
 import { firstOfRun, lastStops } from './script.ts';
@@ -42,13 +42,13 @@ function cueAt(lesson: Lesson, stop: number, event: number): Cue {
   const show = look.map((l) => l.label).filter((l) => l !== '');
   const whole = asked === null ? '' : plainText(asked.ask);
   const notes = [
-    ...prose.map(plainText),
+    ...prose.map(plainBlocks),
     ...(show.length === 0 ? [] : [`Show: ${show.map(plainText).join('; ')}.`]),
     ...(question === null || whole === question.ask ? [] : [`Before you ask: ${whole.slice(0, -question.ask.length).trim()}`]),
   ];
   return {
     event,
-    title: plainText(title),
+    title: truncate(title, ABOUT_LIMITS.bookmarkTitle),
     text: wholeSentences(notes.join('\n\n'), ABOUT_LIMITS.bookmarkText),
     ...(question === null ? {} : { question }),
   };
@@ -60,20 +60,26 @@ function askedAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
   const answers = shownOrder(lesson, stop).map((i) => question.options[i]!);
   return {
     ask: lastSentences(plainText(question.ask), ABOUT_LIMITS.ask),
-    answers: answers.map(({ text, right }) => ({ text: plainText(text), right })),
-    why: wholeSentences(plainText(rightOf(question).reason), ABOUT_LIMITS.why),
+    answers: answers.map(({ text, right }) => ({ text: truncate(plainText(text), ABOUT_LIMITS.answer), right })),
+    why: wholeSentences(plainBlocks(rightOf(question).reason).replace(/\s+/g, ' '), ABOUT_LIMITS.why),
   };
 }
+
+const truncate = (text: string, room: number): string => (text.length <= room ? text : `${text.slice(0, room - 1)}…`);
 
 /** The first ones, as many as fit. */
 function wholeSentences(text: string, room: number): string {
   if (text.length <= room) return text;
-  return text.slice(0, text.slice(0, room).search(/[.?!]\s[^.?!]*$/) + 1);
+  const head = text.slice(0, room);
+  // List items and table rows end with a line break instead of a full stop.
+  const end = Math.max(head.search(/(?<!^\d+)[.?!]\s[^.?!]*(?![^])/m) + 1, head.lastIndexOf('\n'));
+  return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, room);
 }
 
 /** The last ones, as many as fit. */
 function lastSentences(text: string, room: number): string {
   if (text.length <= room) return text;
   const cut = text.length - room;
-  return text.slice(cut + text.slice(cut).search(/(?<=[.?!]\s)/));
+  const start = text.slice(cut).search(/(?<=[.?!]\s)/);
+  return text.slice(cut + (start >= 0 ? start : text.slice(cut).indexOf(' ') + 1));
 }

@@ -6,7 +6,7 @@ import { LESSON_TEXTS } from './texts.ts';
 
 export type { Lesson, LessonAct, LessonStop, Look, Option, Question, Task } from './lesson.ts';
 export { minutesOf } from './minutes.ts';
-export { plainText, spansOf, type Span } from './markup.ts';
+export { plainText } from './markup.ts';
 export { shownOrder } from './order.ts';
 export { answersTo, QUESTIONS } from './questions.ts';
 export { lastStops, scenarioAt } from './script.ts';

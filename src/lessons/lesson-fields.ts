@@ -3,31 +3,43 @@ import { YOU } from '../base/units.ts';
 import { readMicros } from '../scenario/words.ts';
 import type { Look } from './lesson.ts';
 
-const OF_LESSON = { teaches: 'Teaches', 'builds on': 'Builds on', speed: 'Speed', language: 'Language' } as const;
+const OF_LESSON = { teaches: 'Teaches', 'builds on': 'Builds on', speed: 'Speed', language: 'Language', engine: 'Engine' } as const;
 const OF_STOP = { 'look at': 'Look at', speed: 'Speed', try: 'Try', goal: 'Goal', done: 'Done' } as const;
 
 export type Field = keyof typeof OF_LESSON | keyof typeof OF_STOP;
 
+export type Section = 'header' | 'stop';
+
+const SECTIONS = { header: OF_LESSON, stop: OF_STOP } as const;
+export const FIELD_NAMES: Readonly<Record<Field, string>> = { ...OF_LESSON, ...OF_STOP };
+export const HEADER_FIELDS = Object.keys(OF_LESSON) as readonly Field[];
+
+export const isFieldOf = (section: Section, field: Field): boolean => field in SECTIONS[section];
+export const fieldNames = (section: Section): string => Object.values(SECTIONS[section]).join(', ');
+
 export interface FoundField {
   readonly field: Field;
-  /** As it is written. */
-  readonly name: string;
+  /** The colon directly follows the name: “Try: …”, but not “Try this: …”. */
+  readonly exact: boolean;
   readonly text: string;
 }
 
-/** Or a sentence that says what was found and expected. */
-export function readField(item: string, ofLesson: boolean): FoundField | string {
-  const known: Readonly<Partial<Record<Field, string>>> = ofLesson ? OF_LESSON : OF_STOP;
-  const words = item.toLowerCase();
-  const field = (Object.keys(known) as Field[]).find((f) => words.startsWith(f) && /^\s*[:\s]/.test(words.slice(f.length)));
-  const names = Object.values(known)
-    .map((n) => `“${n}${n === 'Look at' ? ' log' : ''}: …”`)
-    .join(', ');
-  if (field === undefined || !item.includes(':')) return `Found “${cut(item)}”; expected one of ${names}. Options belong under a question.`;
-  return { field, name: known[field]!, text: item.slice(field.length).replace(/^\s*:?\s*/, '') };
+const FIELD = new RegExp(`^(${Object.keys(FIELD_NAMES).join('|')})(\\s*:|\\s)\\s*`, 'i');
+
+/** Returns null for an ordinary list item. */
+export function readField(item: string): FoundField | null {
+  const match = FIELD.exec(item);
+  if (match === null || !item.includes(':')) return null;
+  const field = match[1]!.toLowerCase() as Field;
+  const exact = match[2]!.endsWith(':');
+  if (!exact && (field === 'speed' || field === 'goal' || field === 'engine')) return null;
+  // The colon of a URL, as in “Look at [the paper](https://…)”.
+  if (field === 'look at' && /^[^:]*:\/\//.test(item)) return null;
+  return { field, exact, text: item.slice(match[0].length) };
 }
 
-export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text);
+/** Shortens a text to one line, for quoting in a message. */
+export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text).replaceAll('\n', ' ');
 
 const PANELS: Readonly<Record<Look['panel'], true>> = {
   stage: true,

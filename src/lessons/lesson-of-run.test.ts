@@ -1,4 +1,5 @@
 // A run with bookmarks, written as a lesson: the lesson’s own text leads to the same events, whatever was done in the run.
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../history/run.ts';
 import { printBallot } from '../paxos/ballot.ts';
@@ -6,8 +7,11 @@ import { openScenario } from '../scenario/open-scenario.ts';
 import { runSeed } from '../sim/search/run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { ENGINE_VERSION } from '../trace/version.ts';
 import { lessonOfRun } from './lesson-of-run.ts';
+import { plainBlocks, plainText } from './markup.ts';
 import { parseLesson } from './parse-lesson.ts';
+import { rightOf } from './right-answer.ts';
 import { scenarioAt } from './script.ts';
 
 /** The run with a bookmark at each of these events. */
@@ -53,14 +57,14 @@ describe('a run as a lesson', () => {
     expect(mistakes).toEqual([]);
     const [first, second, third] = lesson!.stops;
     expect(first!.question).toEqual({
-      ask: 'Who *leads* next, 0?',
+      ask: 'Who \\*leads\\* next, 0?',
       answered: 'as-it-happens',
       options: [
-        { text: '- [x] n2', right: true, reply: 'Right.' },
+        { text: '- \\[x\\] n2', right: true, reply: 'Right.' },
         { text: 'n3', right: false, reply: '' },
       ],
     });
-    expect([second!.question, second!.prose.slice(-2)]).toEqual([null, ['Who *leads* next, 1?', 'Its time-out ends first.']]);
+    expect([second!.question, second!.prose.slice(-2)]).toEqual([null, ['Who \\*leads\\* next, 1?', 'Its time-out ends first.']]);
     expect(third!.question).toMatchObject({ answered: 'at-once', options: [{ reply: 'Right. Its time-out ends first.' }, { reply: '' }] });
   });
 
@@ -71,7 +75,7 @@ describe('a run as a lesson', () => {
     if (!text.ok) throw new Error(text.error);
     const { lesson, mistakes } = parseLesson(text.value);
     expect(mistakes).toEqual([]);
-    expect(lesson!.stops.map((s) => s.prose)).toEqual(cues.map(() => ['See', 'this', 'and that']));
+    expect(lesson!.stops.map((s) => s.prose.map(plainBlocks))).toEqual(cues.map(() => ['# See', '- this', 'and that']));
     expect(new Set(lesson!.stops.map((s) => s.id)).size).toBe(4);
     cues.forEach((event, i) => {
       const opened = openScenario(scenarioAt(lesson!, i));
@@ -79,6 +83,56 @@ describe('a run as a lesson', () => {
       const { startEvent, ...there } = opened.value;
       expect(stateAt(there.header, there.journal, startEvent)).toEqual(stateAt(header, journal, event));
     });
+  });
+
+  it('names its engine and keeps all user text as text', () => {
+    const { header, journal } = runSeed(1);
+    const pieces = [
+      ...'\\`*_[]()<>!#|~&-+=:.•–{}$%aß多1',
+      ' ',
+      ' ',
+      ' ',
+      '1. ',
+      '<!--',
+      '-->',
+      '```',
+      '---',
+      '&amp;',
+      '{#id}',
+      'https://a.org/%20',
+      '- Goal: ',
+      '[x] ',
+      'word '.repeat(23),
+    ];
+    const texts = fc
+      .array(fc.constantFrom(...pieces), { maxLength: 8 })
+      .map((parts) => parts.join('').replace(/ +/g, ' ').trim())
+      .filter((text) => text !== '');
+    const run = marked(header, journal, [1, 2]);
+    fc.assert(
+      fc.property(texts, (text) => {
+        const question = { ask: text, answers: [true, false].map((right) => ({ text, right })), why: text };
+        const written = lessonOfRun({
+          ...run,
+          title: text,
+          notes: text,
+          bookmarks: run.bookmarks.map((b) => ({ ...b, title: text, text, question })),
+        });
+        const { lesson, mistakes } = parseLesson(written.ok ? written.value : '');
+        expect(mistakes).toEqual([]);
+        expect(lesson).toMatchObject({ title: text, about: text, engine: ENGINE_VERSION });
+        const stop = lesson!.stops[1]!;
+        const right = rightOf(stop.question!);
+        expect([
+          stop.title,
+          ...stop.prose.map(plainBlocks),
+          plainText(stop.question!.ask),
+          plainText(right.text),
+          plainBlocks(right.reason),
+        ]).toEqual(Array(5).fill(text));
+      }),
+      { numRuns: 200 },
+    );
   });
 
   it('has a stop for each bookmark, and says so where there is none', () => {

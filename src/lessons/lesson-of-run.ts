@@ -8,7 +8,8 @@ import { printHeader } from '../scenario/print-directive.ts';
 import { Retelling } from '../scenario/retelling.ts';
 import { attempt } from '../scenario/words.ts';
 import { courseOf, type Course } from '../trace/exports/executed.ts';
-import { idOf, BEGINS_PART } from './lesson-lines.ts';
+import { escapeInline, escapeParagraph } from './escape-markdown.ts';
+import { idOf } from './lesson-lines.ts';
 import type { Lesson, LessonStop, Question } from './lesson.ts';
 import { writeLesson } from './write-lesson.ts';
 
@@ -30,8 +31,8 @@ export function lessonOfRun(run: Run): Result<string> {
     ...(i === 0 ? {} : { script: ways[i]!.lines.join('\n'), ...paceOver(ways[i]!.micros) }),
   }));
   const lesson: Lesson = {
-    id: idOf(run.title),
-    title: oneLine(run.title),
+    ...titled(run.title, 'Untitled lesson'),
+    intro: paragraphs(run.notes.split('\n')),
     about: oneLine(run.notes),
     teaches: [],
     scenario: ways[0]!.lines.join('\n'),
@@ -84,11 +85,10 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
   const asked = question === undefined ? null : askedOf(question, last);
   const words = [...text.split('\n'), ...(question === undefined || asked !== null ? [] : openQuestion(question))];
   return {
-    id: idOf(title),
-    title: oneLine(title),
+    ...titled(title, 'Untitled stop'),
     acts: [],
     until: null,
-    prose: words.map(plain).filter((p) => p !== ''),
+    prose: paragraphs(words),
     look: [],
     question: asked,
     task: null,
@@ -98,8 +98,8 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
 /** The next stop shows the answer, where there is one. Null: a lesson’s question has one right answer, and this has none or several. */
 function askedOf({ ask, answers, why }: BookmarkQuestion, last: boolean): Question | null {
   if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
-  const options = answers.map(({ text, right }) => ({ text: oneLine(text), right, reply: right ? `Right. ${oneLine(why)}`.trim() : '' }));
-  return { ask: oneLine(ask), answered: last ? 'at-once' : 'as-it-happens', options };
+  const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));
+  return { ask: inline(ask), answered: last ? 'at-once' : 'as-it-happens', options };
 }
 
 /** To think about, with its answer below. */
@@ -108,11 +108,26 @@ function openQuestion({ ask, answers, why }: BookmarkQuestion): readonly string[
   return [ask, [right.join(', '), why].filter((t) => t !== '').join(': ')];
 }
 
-const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
+const oneLine = (text: string): string => text.replace(/[\s\u0085]+/g, ' ').trim();
 
-/** A line as a paragraph that cannot be taken for something else. */
-const plain = (text: string): string => oneLine(text).replace(BEGINS_PART, '').trim();
+// A run's notes and bookmarks are plain text, so Markdown characters in them are escaped.
+const inline = (text: string): string => escapeInline(oneLine(text));
+const paragraphs = (lines: readonly string[]): readonly string[] =>
+  lines.map((line) => escapeParagraph(oneLine(line))).filter((p) => p !== '');
 
-/** Two bookmarks may have the same title, two stops may not have the same name. */
-const distinct = (stops: readonly LessonStop[]): readonly LessonStop[] =>
-  stops.map((s, i) => (stops.findIndex((o) => o.id === s.id) === i ? s : { ...s, id: `${s.id}-${i + 2}`.slice(-50) }));
+function titled(text: string, fallback: string): Pick<Lesson, 'id' | 'title'> {
+  const title = oneLine(text) || fallback;
+  return { id: idOf(title), title };
+}
+
+/** Bookmarks may share a title, but stops need distinct names. An explicit name must be ASCII. */
+function distinct(stops: readonly LessonStop[]): readonly LessonStop[] {
+  const used = new Set<string>();
+  return stops.map((stop, i) => {
+    const base = /^[a-z0-9-]+$/.test(stop.id) ? stop.id : 'stop';
+    let { id } = stop;
+    for (let n = i + 2; used.has(id); n++) id = `${base}-${n}`.slice(-50);
+    used.add(id);
+    return { ...stop, id };
+  });
+}

@@ -1,22 +1,19 @@
 // The scenario blocks of a lesson: what leads to each stop. A block with a `cluster` line begins a run of its own; every other one goes on from the stop
 // before. Acts and one condition are played as the lesson’s own; a block with more in it is kept as it stands.
+import { cleanText } from '../scenario/clean-text.ts';
 import { takeDirective, type Directive } from '../scenario/directive.ts';
+import { namedEngine } from '../scenario/engine-line.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { attempt, Words } from '../scenario/words.ts';
+import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAct, LessonStop } from './lesson.ts';
-
-export interface ScenarioLine {
-  /** In the lesson’s text, counted from 1. */
-  readonly line: number;
-  readonly text: string;
-}
 
 export type Way = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
 
-const beginsRun = (lines: readonly ScenarioLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
+const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
 /** What leads to a stop. */
-export function readWay(lines: readonly ScenarioLine[], first: boolean): Way {
+export function readWay(lines: readonly SourceLine[], first: boolean): Way {
   const text = lines
     .map((l) => l.text.trimEnd())
     .join('\n')
@@ -46,12 +43,19 @@ function directiveOf(line: string): Directive[] {
 }
 
 const ANY_NODES = 99;
+const SAMPLE_LINES = 20;
+
+/** Whether a code block looks like a scenario: one of its first lines is a directive, or it has only comments. */
+export function isScenarioCode(lines: readonly string[]): boolean {
+  const sample = lines.filter((line) => /^\s*[^\s#]/.test(line)).slice(0, SAMPLE_LINES);
+  return sample.length === 0 || sample.some((line) => directiveOf(cleanText(line)).length > 0);
+}
 
 const actsOf = (d: Directive): LessonAct[] =>
   d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAct) : [];
 
 /** For each stop, the lines that lead to it from where its run begins. */
-export const runLines = (stops: readonly (readonly ScenarioLine[])[]): readonly (readonly ScenarioLine[])[] =>
+export const runLines = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
     const first = Math.max(
       0,
@@ -60,13 +64,19 @@ export const runLines = (stops: readonly (readonly ScenarioLine[])[]): readonly 
     return stops.slice(first, stop + 1).flat();
   });
 
-/** The lines as a scenario in which each stands where it stands in the lesson’s text. What a person reads is in the line of its title and below. */
-export function inPlace(lines: readonly ScenarioLine[], titleLine: number, { title, about }: Pick<Lesson, 'title' | 'about'>): string {
-  const text: string[] = [];
-  text[titleLine - 1] = `title ${title}`;
-  text[titleLine] = `about ${about}`;
+/** Builds a scenario whose lines have the same numbers as in the lesson's file, so that its errors name the right line. */
+export function inPlace(lines: readonly SourceLine[], { title, about, engine }: Lesson, titleLine: number, engineLine: number): string {
+  const text = new Array<string>(lines.at(-1)?.line ?? 0).fill('');
   for (const { line, text: words } of lines) text[line - 1] = words;
-  return Array.from(text, (l) => l ?? '').join('\n');
+  const putAtOrAfter = (line: number, words: string): void => {
+    let index = line - 1;
+    while (text[index]) index++;
+    text[index] = words;
+  };
+  if (engine !== undefined && namedEngine(lines.map((l) => l.text).join('\n')) === null) putAtOrAfter(engineLine, `engine ${engine}`);
+  putAtOrAfter(titleLine, `title ${title}`);
+  putAtOrAfter(titleLine, `about ${about}`);
+  return text.join('\n');
 }
 
 /** What does not fit in a scenario: one mistake a line, at most `most`. */

@@ -10,9 +10,14 @@ export type LessonAct = Exclude<Input, FlightInput>;
 export interface Lesson {
   /** In addresses: `leader-dies`. */
   readonly id: string;
+  /** Plain text, like the title of a stop. */
   readonly title: string;
-  /** One sentence: what one knows after it. */
+  /** The Markdown blocks under the title, which say what the lesson teaches. */
+  readonly intro: readonly string[];
+  /** The intro as one line of plain text. */
   readonly about: string;
+  /** The engine version that runs the lesson's scenarios, if the lesson names one. */
+  readonly engine?: number;
   /** What it teaches: points of Multi-Paxos (`P6`) and the questions of `questions.ts` (`Q3`). */
   readonly teaches: readonly string[];
   /** Up to the first stop: a scenario’s text, without its title. */
@@ -48,7 +53,7 @@ export interface LessonStop {
   readonly script?: string;
   /** The way here plays at this pace, where the lesson’s does not fit: a flight of messages slowly, a long wait fast. */
   readonly pace?: number;
-  /** Paragraphs. `code` in backticks, a term where it is explained in *asterisks*; nothing else is marked (markup.ts). */
+  /** Markdown blocks. Replies are block Markdown too; questions, options, tasks and labels are inline Markdown (markup.ts). */
   readonly prose: readonly string[];
   readonly look: readonly Look[];
   readonly question: Question | null;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { holds, parseCondition, type Condition } from '../scenario/condition.ts';
 import type { Runner } from '../scenario/runner.ts';
 import { recallOrder } from './order.ts';
-import { answersTo, LESSONS, minutesOf, QUESTIONS, plainText, shownOrder, spansOf, type Lesson, type LessonStop } from './index.ts';
+import { answersTo, LESSONS, minutesOf, QUESTIONS, plainText, shownOrder, type Lesson, type LessonStop } from './index.ts';
 import { answersEarly } from '../sim/config.ts';
 import { runTo, type AtStop } from './testing.ts';
 
@@ -92,22 +92,6 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
       expect(text).not.toMatch(/'|!/);
       expect(plainText(text)).not.toMatch(/[`*]/);
     }
-  });
-});
-
-describe('markup', () => {
-  it('knows code and terms, and leaves what has no partner', () => {
-    expect(spansOf('a `1.n1` is a *ballot*, 2 * 3 is not')).toEqual([
-      { kind: 'text', text: 'a ' },
-      { kind: 'code', text: '1.n1' },
-      { kind: 'text', text: ' is a ' },
-      { kind: 'term', text: 'ballot' },
-      { kind: 'text', text: ', 2 * 3 is not' },
-    ]);
-  });
-
-  it('keeps every character that is not a mark', () => {
-    expect(plainText('<b>`x`</b> *y*')).toBe('<b>x</b> y');
   });
 });
 

@@ -1,25 +1,145 @@
-// The little markup of lesson prose: `code` and *terms*. Texts are texts: nothing in them is ever HTML.
+// Converts a lesson's Markdown to a tree of allowed elements. The page, the handouts and plain text are all rendered from this tree.
+import { MarkdownLimitError, parseBlockTokens, parseInlineTokens, type LinkDefinitions, type TokenNode } from './markdown-parser.ts';
 
-export interface Span {
-  readonly kind: 'text' | 'code' | 'term';
-  readonly text: string;
+const PLAIN_TAGS = ['p', 'em', 'strong', 's', 'ul', 'li', 'table', 'thead', 'tbody', 'tr', 'hr', 'blockquote'] as const;
+
+export interface MarkupElement {
+  readonly tag: (typeof PLAIN_TAGS)[number] | 'a' | 'img' | 'code' | 'pre' | 'br' | 'ol' | 'th' | 'td' | 'h3' | 'h4';
+  readonly attributes: Readonly<Partial<Record<'href' | 'target' | 'rel' | 'src' | 'alt' | 'start' | 'align', string>>>;
+  readonly children: readonly MarkupNode[];
 }
 
-/** A paragraph as spans, in order. A mark without its partner stays as it is. */
-export function spansOf(paragraph: string): readonly Span[] {
-  const spans: Span[] = [];
-  let rest = 0;
-  for (const m of paragraph.matchAll(/`([^`]+)`|\*([^*]+)\*/g)) {
-    if (m.index > rest) spans.push({ kind: 'text', text: paragraph.slice(rest, m.index) });
-    spans.push(m[1] === undefined ? { kind: 'term', text: m[2]! } : { kind: 'code', text: m[1] });
-    rest = m.index + m[0].length;
+export type MarkupNode = string | MarkupElement;
+
+export const isSafeLink = (url: string): boolean => /^(https?:\/\/|mailto:)/i.test(url);
+/** Only embedded images are shown, because opening a lesson must not contact another host. */
+export const isEmbeddedImage = (url: string): boolean => /^data:image\/(png|jpeg|gif|webp);base64,/i.test(url);
+export const isVoidElement = ({ tag }: MarkupElement): boolean => tag === 'br' || tag === 'hr' || tag === 'img';
+
+/** Parses block Markdown: prose and replies. */
+export function parseBlocks(markdown: string): readonly MarkupNode[] {
+  try {
+    return convertAll(parseBlockTokens(markdown));
+  } catch (error) {
+    if (error instanceof MarkdownLimitError) return [element('pre', [markdown])];
+    throw error;
   }
-  if (rest < paragraph.length) spans.push({ kind: 'text', text: paragraph.slice(rest) });
-  return spans;
 }
 
-/** The paragraph without marks, for a screen reader and for search. */
-export const plainText = (paragraph: string): string =>
-  spansOf(paragraph)
-    .map((s) => s.text)
-    .join('');
+/** Parses inline Markdown: a question, option, task or label. Link definitions may follow after a blank line. */
+export function parseInline(markdown: string): readonly MarkupNode[] {
+  const [text = '', ...definitions] = markdown.split('\n\n');
+  const references: LinkDefinitions = {};
+  for (const definition of definitions) parseBlockTokens(definition, references);
+  return convertAll(parseInlineTokens(text, references));
+}
+
+const element = (
+  tag: MarkupElement['tag'],
+  children: readonly MarkupNode[],
+  attributes: MarkupElement['attributes'] = {},
+): MarkupElement => ({
+  tag,
+  attributes,
+  children,
+});
+
+const convertAll = (nodes: readonly TokenNode[]): readonly MarkupNode[] => nodes.flatMap(convert).filter((node) => node !== '');
+
+function convert(node: TokenNode): MarkupNode | readonly MarkupNode[] {
+  const { token } = node;
+  const children = convertAll(node.children);
+  const attribute = (name: string): string => String(token.attrGet(name) ?? '');
+  switch (token.type) {
+    case 'text':
+    case 'text_special':
+      return token.content;
+    case 'softbreak':
+      return ' ';
+    case 'hardbreak':
+      return element('br', []);
+    case 'code_inline':
+      return element('code', [token.content]);
+    case 'fence':
+    case 'code_block':
+      return element('pre', [element('code', [token.content.replace(/\n$/, '')])]);
+    case 'link_open':
+      return link(attribute('href'), children);
+    case 'image':
+      return image(attribute('src'), textOf(children));
+    case 'heading_open':
+      // Levels 1 and 2 belong to the lesson's title and the stop's title.
+      return element(token.tag <= 'h3' ? 'h3' : 'h4', children);
+    case 'ordered_list_open':
+      return element('ol', children, attribute('start') === '' ? {} : { start: attribute('start') });
+    case 'th_open':
+    case 'td_open':
+      return element(token.tag as 'th' | 'td', children, { align: attribute('style').split(':')[1] ?? 'left' });
+    case 'list_item_open':
+      return element(
+        'li',
+        replacePrefix(children, /^\[([ xX])\] /, (mark) => [mark === ' ' ? '☐ ' : '☑ ']),
+      );
+    case 'blockquote_open':
+      return element('blockquote', replacePrefix(children, /^\[!([a-z]+)\][+-]?/i, calloutLabel));
+    default: {
+      const tag = PLAIN_TAGS.find((t) => t === token.tag);
+      return tag === undefined || token.hidden ? children : element(tag, children);
+    }
+  }
+}
+
+const link = (href: string, children: readonly MarkupNode[]): readonly MarkupNode[] =>
+  isSafeLink(href) ? [element('a', withoutLinks(children), { href, target: '_blank', rel: 'noopener noreferrer' })] : children;
+
+const image = (src: string, alt: string): readonly MarkupNode[] =>
+  isEmbeddedImage(src) ? [element('img', [], { src, alt })] : link(src, [imageLabel(alt)]);
+
+const imageLabel = (alt: string): string => (alt === '' ? '[Image]' : `[Image: ${alt}]`);
+
+const calloutLabel = (kind: string): readonly MarkupNode[] => [
+  element('strong', [`${kind[0]!.toUpperCase()}${kind.slice(1).toLowerCase()}:`]),
+];
+
+/** Replaces a marker at the start of the first paragraph. `replace` receives the pattern's first group. */
+function replacePrefix(
+  nodes: readonly MarkupNode[],
+  pattern: RegExp,
+  replace: (group: string) => readonly MarkupNode[],
+): readonly MarkupNode[] {
+  const [first = '', ...rest] = nodes;
+  if (typeof first !== 'string')
+    return first.tag === 'p' ? [element('p', replacePrefix(first.children, pattern, replace)), ...rest] : nodes;
+  const match = pattern.exec(first);
+  return match === null ? nodes : [...replace(match[1]!), first.slice(match[0].length), ...rest];
+}
+
+/** Replaces links with their text, for use inside a button or another link. */
+export const withoutLinks = (nodes: readonly MarkupNode[]): readonly MarkupNode[] =>
+  nodes.flatMap((node) => {
+    if (typeof node === 'string') return node;
+    return node.tag === 'a' ? node.children : { ...node, children: withoutLinks(node.children) };
+  });
+
+/** Inline Markdown as one line of plain text. */
+export const plainText = (markdown: string): string => textOf(parseInline(markdown)).replaceAll('\n', ' ');
+
+/** Block Markdown as plain text, with a line for each paragraph, list item and table row. */
+export const plainBlocks = (markdown: string): string => textOf(parseBlocks(markdown));
+
+const BLOCK_TAGS: readonly MarkupElement['tag'][] = ['p', 'ul', 'ol', 'pre', 'blockquote', 'table', 'tbody', 'tr', 'h3', 'h4', 'hr'];
+const isBlock = (node: MarkupNode | undefined): boolean => typeof node === 'object' && BLOCK_TAGS.includes(node.tag);
+
+const textOf = (nodes: readonly MarkupNode[]): string =>
+  nodes.map((node, i) => (i > 0 && (isBlock(node) || isBlock(nodes[i - 1])) ? '\n' : '') + nodeText(node)).join('');
+
+function nodeText(node: MarkupNode): string {
+  if (typeof node === 'string') return node;
+  const { tag, attributes, children } = node;
+  if (tag === 'br') return '\n';
+  if (tag === 'img') return imageLabel(attributes.alt!);
+  if (tag === 'tr') return children.map(nodeText).join(' | ');
+  if (tag !== 'ul' && tag !== 'ol') return textOf(children);
+  const marker = (i: number): string => (tag === 'ul' ? '•' : `${Number(attributes.start ?? 1) + i}.`);
+  return children.map((item, i) => `${marker(i)} ${nodeText(item).replaceAll('\n', '\n  ')}`).join('\n');
+}

@@ -1,6 +1,6 @@
 // How long a lesson takes, counted from its text, so that it changes with it.
 import type { Lesson, LessonStop } from './lesson.ts';
-import { plainText } from './markup.ts';
+import { plainBlocks } from './markup.ts';
 
 /** Of somebody who reads carefully, and whose first language is another. */
 const WORDS_A_MINUTE = 130;
@@ -14,5 +14,5 @@ export const minutesOf = ({ stops }: Lesson): number =>
 
 function wordsOf({ title, prose, question }: LessonStop): number {
   const asked = question === null ? [] : [question.ask, ...question.options.flatMap((o) => (o.right ? [o.text, o.reply] : [o.text]))];
-  return [title, ...prose, ...asked].reduce((sum, text) => sum + plainText(text).split(' ').length, 0);
+  return [title, ...prose, ...asked].reduce((sum, text) => sum + plainBlocks(text).split(/\s+/).length, 0);
 }

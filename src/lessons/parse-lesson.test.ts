@@ -1,6 +1,7 @@
 // Texts of lessons read and written: what a teacher may write, what each mistake is answered with, and that no text at all makes the reader fail.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { ENGINE_VERSION } from '../trace/version.ts';
 import { checkLesson } from './check-lesson.ts';
 import { LESSONS } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
@@ -144,8 +145,8 @@ describe('a lesson’s text', () => {
 describe('every lesson of the course', () => {
   it.each(LESSONS.map((l) => [l.id, l] as const))('%s has no mistakes, and is written as it is read', (id, lesson) => {
     const read = parseLesson(LESSON_TEXTS[id]!);
-    expect(read.mistakes).toEqual([]);
-    expect(parseLesson(writeLesson(lesson)).lesson).toEqual(lesson);
+    expect([...read.mistakes, ...read.warnings]).toEqual([]);
+    expect(parseLesson(writeLesson(lesson)).lesson).toEqual({ ...lesson, engine: ENGINE_VERSION });
   });
 });
 

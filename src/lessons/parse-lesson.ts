@@ -1,24 +1,25 @@
 // A lesson’s text (LESSONS.md), read: the lesson, and each mistake with its line. A text with mistakes still gives a lesson where that can be shown, so that
 // one sees it while one writes. Nothing is run here; check-lesson.ts does that.
 import { parseCondition } from '../scenario/condition-words.ts';
-import { headingOf, idOf, itemOf, optionOf, readLines, type Heading, type Line } from './lesson-lines.ts';
-import { cut, readField, readLook, readSpeed, type Field } from './lesson-fields.ts';
-import { inPlace, readWay, runLines, scenarioMistakes, type ScenarioLine } from './lesson-scenarios.ts';
+import { parseEngineVersion } from '../scenario/engine-line.ts';
+import { Diagnostics, MAX_DIAGNOSTICS, type Mistake } from './diagnostics.ts';
+import { readBlocks, type LessonBlock } from './lesson-blocks.ts';
+import { cut, FIELD_NAMES, readLook, readSpeed, type Field } from './lesson-fields.ts';
+import type { QuestionKind, SourceLine } from './lesson-lines.ts';
+import { inPlace, readWay, runLines, scenarioMistakes } from './lesson-scenarios.ts';
 import type { Lesson, LessonStop, Look, Option, Question } from './lesson.ts';
+import { plainBlocks } from './markup.ts';
 import { lastStops } from './script.ts';
 
-export interface Mistake {
-  /** Counted from 1. */
-  readonly line: number;
-  /** What was found, and what was expected. */
-  readonly says: string;
-}
+export type { Mistake };
 
 export interface ReadLesson {
   /** Null: there is no stop to show. */
   readonly lesson: Lesson | null;
   /** In the order of the text. */
   readonly mistakes: readonly Mistake[];
+  /** Text that may not appear as intended. Warnings do not keep the lesson from running. */
+  readonly warnings: readonly Mistake[];
   /** The line of each stop’s heading. */
   readonly stopLines: readonly number[];
   /**
@@ -30,7 +31,6 @@ export interface ReadLesson {
 /** Longer texts are refused at once. */
 export const MAX_LESSON = 200_000;
 const MOST_STOPS = 100;
-const MOST_MISTAKES = 50;
 const MOST_OPTIONS = 9;
 /** Where a lesson does not say how fast it plays: virtual seconds a second. */
 const USUAL_PACE = 0.01;
@@ -38,15 +38,15 @@ const USUAL_PACE = 0.01;
 export function parseLesson(text: string): ReadLesson {
   if (text.length > MAX_LESSON) {
     const says = `The lesson has ${text.length} characters; expected at most ${MAX_LESSON}.`;
-    return { lesson: null, mistakes: [{ line: 1, says }], stopLines: [], scenarios: [] };
+    return { lesson: null, mistakes: [{ line: 1, says }], warnings: [], stopLines: [], scenarios: [] };
   }
-  return new Reader(readLines(text)).read();
+  return new Reader().read(text);
 }
 
 /** A question under way: its options come line by line. */
 interface Asked {
   readonly line: number;
-  readonly kind: 'predict' | 'question' | 'recall';
+  readonly kind: QuestionKind;
   readonly ask: string;
   readonly options: { readonly line: number; text: string; readonly right: boolean; reply: string }[];
 }
@@ -57,17 +57,16 @@ interface Part {
   readonly id: string;
   readonly prose: string[];
   readonly look: Look[];
-  readonly fields: Map<Field, { readonly line: number; readonly text: string }>;
-  readonly scenario: ScenarioLine[];
+  readonly fields: Map<Field, SourceLine>;
+  readonly scenario: SourceLine[];
+  /** The first code block that contains scenario lines but is only shown. */
+  exampleLine?: number;
   asked: Asked | null;
 }
 
-const ASKS = { predict: 'Predict', question: 'Question', recall: 'Recall' } as const;
-
 /** Reads one text. Used once. */
 class Reader {
-  private readonly lines: readonly Line[];
-  private readonly mistakes: Mistake[] = [];
+  private readonly diagnostics = new Diagnostics();
   private head: Part | null = null;
   private readonly stops: Part[] = [];
   private readonly recalls: Asked[] = [];
@@ -75,52 +74,60 @@ class Reader {
   private part: Part | null = null;
   private asked: Asked | null = null;
 
-  constructor(lines: readonly Line[]) {
-    this.lines = lines;
+  read(text: string): ReadLesson {
+    for (const block of readBlocks(text, this.diagnostics)) this.take(block);
+    const lesson = this.lesson();
+    const scenarios = lesson === null ? [] : this.scenarios(lesson, this.head!);
+    return { lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
   }
 
-  read(): ReadLesson {
-    for (const line of this.lines) this.take(line);
-    const { head, stops } = this;
-    const lesson = this.lesson();
-    const scenarios = lesson === null ? [] : runLines(stops.map((s) => s.scenario)).map((run) => inPlace(run, head!.line, lesson));
-    if (lesson !== null) for (const last of lastStops(lesson)) this.mistakes.push(...scenarioMistakes(scenarios[last]!, MOST_MISTAKES));
-    const byLine = [...this.mistakes].sort((a, b) => a.line - b.line).slice(0, MOST_MISTAKES);
-    return { lesson, mistakes: byLine, stopLines: stops.map((s) => s.line), scenarios };
+  private scenarios(lesson: Lesson, head: Part): readonly string[] {
+    const engineLine = (head.fields.get('engine') ?? head).line;
+    const scenarios = runLines(this.stops.map((s) => s.scenario)).map((run) => inPlace(run, lesson, head.line, engineLine));
+    const found: Mistake[] = [];
+    for (const last of lastStops(lesson)) found.push(...scenarioMistakes(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
+    for (const { line, says } of found) this.wrong(line, says);
+    return scenarios;
   }
 
   private wrong(line: number, says: string): void {
-    this.mistakes.push({ line, says });
+    this.diagnostics.error(line, says);
   }
 
-  private take(line: Line): void {
-    if (line.kind === 'open-fence') return this.wrong(line.line, 'This block is not closed; expected a line ``` after it.');
-    if (line.kind === 'scenario') return this.takeScenario(line);
-    const heading = headingOf(line.text);
-    if (heading !== null) return this.takeHeading(line.line, heading);
-    if (this.part === null)
-      return this.wrong(line.line, `Found ${quoted(line.text)}; expected the lesson’s title first, as “# The leader dies”.`);
-    if (this.asked !== null) return this.takeAnswer(line, this.asked);
-    const item = itemOf(line.text);
-    if (item !== null) return this.takeItem(line.line, item, this.part);
-    if (line.text.startsWith('>')) return this.wrong(line.line, 'Found a reply; expected it under an option.');
-    this.part.prose.push(line.text);
+  private take(block: LessonBlock): void {
+    const { kind, line, text } = block;
+    if (kind === 'scenario') return this.takeScenario(block);
+    if (kind === 'title' || kind === 'stop') return this.takeHeading(block, kind, block.id);
+    if (kind === 'question') return this.takeAsk({ line, kind: block.type, ask: text, options: [] });
+    if (this.part === null) return this.wrong(line, `Found ${quoted(text)}; expected the lesson’s title first, as “# The leader dies”.`);
+    if (kind === 'field') return this.takeField(block, block.field, this.part);
+    if (kind === 'subheading' && this.asked !== null) {
+      this.diagnostics.warn(
+        line,
+        'This section is part of the stop’s text, so students see it before they answer. “## …” starts a new stop.',
+      );
+      this.asked = null;
+    }
+    // Text between a question and its options belongs to the stop. A recall question is asked without its stop.
+    if (this.asked !== null && (kind === 'option' || this.asked.options.length > 0 || this.asked.kind === 'recall'))
+      return this.takeAnswer(block, this.asked);
+    if (kind === 'example') this.part.exampleLine ??= line;
+    this.part.prose.push(text);
   }
 
-  private takeScenario({ line, text }: Line): void {
+  private takeScenario({ line, text }: SourceLine): void {
     if (this.part === null || this.part === this.head)
       return this.wrong(line, 'Found a scenario before the first stop; expected it under a heading, as “## Nobody leads”.');
     this.asked = null;
     text.split('\n').forEach((l, i) => this.part!.scenario.push({ line: line + i, text: l }));
   }
 
-  private takeHeading(line: number, { level, text, id }: Heading): void {
-    if (level === 3) return this.takeAsk(line, text);
+  private takeHeading({ line, text }: SourceLine, kind: 'title' | 'stop', id: string): void {
     this.asked = null;
     if (text === '') return this.wrong(line, `Found a heading without words; expected a title.`);
-    const part: Part = { line, title: text, id: id ?? idOf(text), prose: [], look: [], fields: new Map(), scenario: [], asked: null };
+    const part: Part = { line, title: text, id, prose: [], look: [], fields: new Map(), scenario: [], asked: null };
     this.part = part;
-    if (level === 1) {
+    if (kind === 'title') {
       if (this.head !== null) this.wrong(line, 'Found a second title; expected one line that begins with “# ”, and “## ” for each stop.');
       else this.head = part;
       return;
@@ -132,13 +139,8 @@ class Reader {
     if (this.stops.length < MOST_STOPS) this.stops.push(part);
   }
 
-  private takeAsk(line: number, text: string): void {
-    const [, word = '', words = ''] = /^(\p{L}+)\s*:\s*(.*)$/u.exec(text) ?? [];
-    const known = (Object.keys(ASKS) as (keyof typeof ASKS)[]).find((k) => k === word.toLowerCase());
-    if (known === undefined || words === '')
-      this.wrong(line, `Found ${quoted(text)}; expected “### Predict: …”, “### Question: …” or “### Recall: …”, and what is asked.`);
-    // What stands under it are options all the same.
-    const asked: Asked = { line, kind: known ?? 'question', ask: known === undefined ? text : words, options: [] };
+  private takeAsk(asked: Asked): void {
+    const { line } = asked;
     this.asked = asked;
     if (asked.kind === 'recall') return void this.recalls.push(asked);
     if (this.part === null || this.part === this.head)
@@ -149,31 +151,30 @@ class Reader {
   }
 
   // Under a question stand its options, and under each option its reply.
-  private takeAnswer({ line, text }: Line, asked: Asked): void {
+  private takeAnswer(block: LessonBlock, asked: Asked): void {
+    const { kind, line, text } = block;
     const last = asked.options.at(-1);
-    const option = optionOf(text);
-    if (option !== null) {
-      asked.options.push({ line, ...option, reply: '' });
-      if (option.text === '') this.wrong(line, 'Found an option without words.');
-    } else if (text.startsWith('>') && last !== undefined) last.reply = `${last.reply} ${text.replace(/^>\s*/, '')}`.trim();
+    if (kind === 'option') {
+      asked.options.push({ line, text, right: block.right, reply: '' });
+      if (text === '') this.wrong(line, 'Found an option without words.');
+    } else if (kind === 'reply' && last !== undefined) last.reply += last.reply === '' || text === '' ? text : `\n\n${text}`;
     else this.wrong(line, `Found ${quoted(text)}; expected an option, as “- [ ] On three nodes”, or its reply, as “> Because …”.`);
   }
 
-  private takeItem(line: number, item: string, part: Part): void {
-    const field = readField(item, part === this.head);
-    if (typeof field === 'string') return this.wrong(line, field);
-    if (field.field === 'look at') {
-      const look = readLook(field.text);
+  private takeField({ line, text }: SourceLine, field: Field, part: Part): void {
+    if (field === 'look at') {
+      const look = readLook(text);
       if (typeof look === 'string') this.wrong(line, look);
       else part.look.push(look);
-    } else if (part.fields.has(field.field)) this.wrong(line, `Found a second “${field.name}” here; expected one.`);
-    else if (field.text === '') this.wrong(line, `Found nothing after “${field.name}:”.`);
-    else part.fields.set(field.field, { line, text: field.text });
+    } else if (part.fields.has(field)) this.wrong(line, `Found a second “${FIELD_NAMES[field]}” here; expected one.`);
+    else if (text === '') this.wrong(line, `Found nothing after “${FIELD_NAMES[field]}:”.`);
+    else part.fields.set(field, { line, text });
   }
 
   private lesson(): Lesson | null {
     const { head } = this;
-    if (head === null && this.mistakes.length === 0) this.wrong(1, 'Found no lesson; expected its title first, as “# The leader dies”.');
+    if (head === null && this.diagnostics.mistakes.length === 0)
+      this.wrong(1, 'Found no lesson; expected its title first, as “# The leader dies”.');
     if (head === null) return null;
     if (this.stops.length === 0)
       this.wrong(head.line, 'The lesson has no stops; expected at least one, which begins as “## Nobody leads”.');
@@ -186,7 +187,9 @@ class Reader {
     return {
       id: head.id,
       title: head.title,
-      about: head.prose.join(' '),
+      intro: head.prose,
+      about: head.prose.map(plainBlocks).join(' ').replace(/\s+/g, ' ').trim(),
+      ...this.engine(head),
       teaches: list('teaches'),
       scenario,
       pace: this.pace(head) ?? USUAL_PACE,
@@ -197,7 +200,20 @@ class Reader {
     };
   }
 
+  private engine({ fields }: Part): Pick<Lesson, 'engine'> {
+    const field = fields.get('engine');
+    if (field === undefined) return {};
+    const engine = parseEngineVersion(field.text);
+    if (engine === null) this.wrong(field.line, `Found ${quoted(field.text)}; expected an engine version, as “Engine: 4”.`);
+    return engine === null ? {} : { engine };
+  }
+
   private stop(part: Part, index: number): LessonStop {
+    if (part.exampleLine !== undefined && part.scenario.length === 0)
+      this.diagnostics.warn(
+        part.exampleLine,
+        'This code block is only shown, and the stop has no scenario. To run the block, start it with ```scenario.',
+      );
     const way = readWay(part.scenario, index === 0);
     const pace = this.pace(part);
     return {

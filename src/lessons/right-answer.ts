@@ -1,7 +1,11 @@
-// The right option of a question, with its reason alone.
+// The right option of a question, and its reply without the opening “Right.”.
+import { escapeBlockStart } from './escape-markdown.ts';
 import type { Question } from './lesson.ts';
+
+/** One word with a full stop or exclamation mark, possibly in bold or italics. */
+const VERDICT = /^([*_]{0,3})\p{L}+(?:[.!]\1|\1[.!]) */u;
 
 export function rightOf({ options }: Question): { readonly text: string; readonly reason: string } {
   const { text, reply } = options.find((o) => o.right)!;
-  return { text, reason: reply.replace(/^\p{L}+[.!]\s*/u, '') };
+  return { text, reason: VERDICT.test(reply) ? escapeBlockStart(reply.replace(VERDICT, '')).replace(/^\\?\n+/, '') : reply };
 }

@@ -1,4 +1,5 @@
 // A lesson as scenario text: how one comes (back) to a stop, whatever was done meanwhile. Opening this text re-executes the lesson’s own run.
+import { withEngine } from '../scenario/engine-line.ts';
 import { printDirective } from '../scenario/print-directive.ts';
 import type { Lesson, LessonAct } from './lesson.ts';
 
@@ -9,7 +10,8 @@ export function scenarioAt(lesson: Lesson, stop: number): string {
     .slice(first + 1, stop + 1)
     .map((s) => s.script ?? [...s.acts.map(actLine), ...(s.until === null ? [] : [`run until ${s.until}`])].join('\n'));
   const begins = lesson.stops[first]!.scenario ?? lesson.scenario;
-  return [`title ${lesson.title}`, `about ${lesson.about}`, begins.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
+  const text = [`title ${lesson.title}`, `about ${lesson.about}`, begins.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
+  return lesson.engine === undefined ? text : withEngine(text, lesson.engine);
 }
 
 /** The stop at which the run of this one begins: the lesson’s first, or the last that has a scenario of its own. */

@@ -1,6 +1,8 @@
 // A lesson as its text: the other way round of parse-lesson.ts.
 import { nameOf } from '../base/units.ts';
 import { printMicros } from '../scenario/words.ts';
+import { ENGINE_VERSION } from '../trace/version.ts';
+import { escapeInline } from './escape-markdown.ts';
 import type { Lesson, LessonStop, Look, Question } from './lesson.ts';
 import { idOf } from './lesson-lines.ts';
 import { actLine } from './script.ts';
@@ -11,6 +13,7 @@ const WIDTH = 120;
 export function writeLesson(lesson: Lesson): string {
   const { buildsOn = [], teaches, language, recall = [] } = lesson;
   const fields = [
+    `- Engine: ${lesson.engine ?? ENGINE_VERSION}`,
     ...(buildsOn.length > 0 ? [`- Builds on: ${buildsOn.join(', ')}`] : []),
     ...(teaches.length > 0 ? [`- Teaches: ${teaches.join(', ')}`] : []),
     `- Speed: ${printPace(lesson.pace)}`,
@@ -18,7 +21,7 @@ export function writeLesson(lesson: Lesson): string {
   ];
   const parts = [
     heading('#', lesson),
-    wrap(lesson.about),
+    ...lesson.intro.map((block) => wrap(block)),
     fields.join('\n'),
     ...lesson.stops.map((stop, i) => writeStop(stop, i === 0 ? lesson.scenario : (stop.scenario ?? way(stop)))),
     ...recall.map((q) => writeQuestion('Recall', q)),
@@ -27,7 +30,7 @@ export function writeLesson(lesson: Lesson): string {
 }
 
 const heading = (marks: string, { title, id }: { readonly title: string; readonly id: string }): string =>
-  `${marks} ${title}${id === idOf(title) ? '' : ` {#${id}}`}`;
+  `${marks} ${escapeInline(title)}${id === idOf(title) ? '' : ` {#${id}}`}`;
 
 const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
 
@@ -63,13 +66,15 @@ function writeQuestion(kind: string, { ask, options }: Question): string {
   return [`### ${kind}: ${ask}`, '', ...lines].join('\n');
 }
 
-/** Broken between words; each further line begins with `indent`. Nothing that a line begins with may look like a mark of its own. */
+/** Wraps a paragraph and starts each further line with `indent`. Lines break only before a letter, which cannot start a Markdown block. */
 function wrap(text: string, indent = ''): string {
+  if (/^[#\s]|\n| {2}/.test(text)) return text.replaceAll('\n', `\n${indent}`);
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const last = lines.at(-1);
     if (last === undefined) lines.push(word);
-    else if (last.length + 1 + word.length <= WIDTH || /^([-*+•–—>]|#+)/.test(word)) lines[lines.length - 1] = `${last} ${word}`;
+    else if (last.length + 1 + word.length <= WIDTH || !/^\p{L}/u.test(word) || /[\\\]]$/.test(last))
+      lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(`${indent}${word}`);
   }
   return lines.join('\n');

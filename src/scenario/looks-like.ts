@@ -10,13 +10,15 @@ export function looksLikeScenario(text: string): boolean {
   return /^(title\s+\S|engine\s+\d+$|cluster\s+(n1|[1-9])\b)/.test(firstLine(start));
 }
 
-/** A text with a title as Markdown has it, and with more of Markdown below. A scenario may begin with a comment, which looks like a title. */
+/** Front matter, comments or a long introduction can come before a lesson's first stop. */
+const LESSON_HEAD = 200_000;
+
+/** A Markdown title or front matter, with more Markdown below. A scenario may begin with a comment, which looks like a title. */
 export function looksLikeLesson(text: string): boolean {
-  const start = text
-    .slice(0, HEAD)
-    .replace(/^\ufeff/, '')
-    .trimStart();
-  return /^#{1,2}[ \u00a0]\S/.test(start) && /[\r\n]\s*(#{2,3}[ \u00a0]\S|```|~~~)/.test(start) && !looksLikeScenario(start);
+  let start = text.slice(0, LESSON_HEAD).replace(/\r\n?/g, '\n').trimStart();
+  while (start.startsWith('<!--') && start.includes('-->')) start = start.slice(start.indexOf('-->') + 3).trimStart();
+  if (!/^(#{1,2}[ \t\u00a0]+\S|---[ \t]*\n|<!--|.+\n=+[ \t]*\n)/.test(start) || looksLikeScenario(start)) return false;
+  return /\n[^\S\n]*(#{2,3}[ \t\u00a0]+\S|```|~~~)/.test(start.slice(0, HEAD)) || /\n[^\S\n]*(```|~~~)/.test(start);
 }
 
 /** Of a file that is a scenario or a trace: a scenario may begin with any word, a trace with a brace. */

@@ -1,6 +1,6 @@
 // The lesson that is open given as a lecture: its run up to its last stop, with a cue at each. Loaded when a lecture needs it.
 import { cuesOfLesson } from '../lessons/cues-of-lesson.ts';
-import { LESSONS, plainText } from '../lessons/index.ts';
+import { LESSONS } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lastStops } from '../lessons/script.ts';
 import type { RunFrame } from '../worker/protocol.ts';
@@ -29,7 +29,7 @@ export function furtherOf({ title, bookmarks }: RunFrame): Further | null {
   const own = useOwnLessons.getState().lessons.flatMap(({ id }) => readOwn(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
   if (lesson === undefined) return null;
-  const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === plainText(s.title)));
+  const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === s.title));
   return shown < 0
     ? null
     : after(

@@ -55,7 +55,7 @@ export async function openLessonLink(lesson: LessonInLink): Promise<boolean> {
     return true;
   }
   const text = await unpacked(lesson.packed);
-  if (text.ok) bringLesson({ kind: 'text', name: 'The linked lesson', text: text.value });
+  if (text.ok) bringLesson({ kind: 'text', name: 'The linked lesson', text: text.value, linked: true });
   else refused(text.error, 'The linked lesson');
   return text.ok;
 }

@@ -71,7 +71,8 @@ export function removeOwnLesson(id: string): void {
 
 /** A text with the name of its file, or the name of one of Synod’s own lessons. */
 export type BroughtLesson =
-  { readonly kind: 'text'; readonly name: string; readonly text: string } | { readonly kind: 'course'; readonly id: string };
+  | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly linked?: true }
+  | { readonly kind: 'course'; readonly id: string };
 
 /** What has come and is not taken yet. */
 export const useBrought = create<{ readonly lesson: BroughtLesson | null }>()(() => ({ lesson: null }));

@@ -7,6 +7,7 @@ import { parseLesson } from '../../src/lessons/parse-lesson.ts';
 import { Refused } from '../../src/worker/refused.ts';
 import { EXIT, type Exit, type Options } from './command-line.ts';
 import { readText } from './files.ts';
+import { printWarnings } from './lesson-command.ts';
 import { writeTexts } from './output.ts';
 import { paced } from './pace.ts';
 
@@ -23,6 +24,7 @@ function lessonNamed(name: string): Lesson {
   if (name !== '-' && !existsSync(name))
     throw new Refused(`${name} is no lesson; expected a lesson’s text, or one of ${LESSONS.map((l) => l.id).join(', ')}.`);
   const read = parseLesson(readText(name));
+  printWarnings(name, read);
   const [mistake] = checkLesson(read);
   if (mistake !== undefined) throw new Refused(`${name}:${mistake.line}: ${mistake.says}`);
   return read.lesson!;

@@ -5,7 +5,7 @@ import { Check, X } from 'lucide-react';
 import type { Option, Question } from '../../lessons/lesson.ts';
 import { rightOf } from '../../lessons/right-answer.ts';
 import { useChoices } from '../../state/choices.ts';
-import { Spans } from './Prose.tsx';
+import { Blocks, Spans } from './Prose.tsx';
 import { Status } from '../kit/Status.tsx';
 
 interface AskProps {
@@ -51,7 +51,7 @@ export function Ask({ question, order, chosen, shown, disabled, onChoose }: AskP
                   )}
                 </span>
                 <span>
-                  <Spans of={option.text} />
+                  <Spans of={option.text} inButton />
                   {shown && option.right && <span className="unseen"> (this is what happens)</span>}
                 </span>
               </button>
@@ -104,19 +104,22 @@ export function Reply({ question, option, said }: { readonly question: Question;
           </p>
         )}
         {option.reply !== '' && (
-          <p>
-            <Spans of={option.reply} />
-          </p>
+          <div className="lesson-markdown">
+            <Blocks of={option.reply} />
+          </div>
         )}
         {!option.right && (
-          <p className="lesson-right">
+          <div className="lesson-right">
             <Check className="kit-icon" aria-hidden />
-            <span>
-              The right answer: “
-              <Spans of={right.text} />
-              ”. <Spans of={right.reason} />
-            </span>
-          </p>
+            <div className="lesson-markdown">
+              <p>
+                The right answer: “
+                <Spans of={right.text} />
+                ”.{' '}
+              </p>
+              <Blocks of={right.reason} />
+            </div>
+          </div>
         )}
       </div>
     </Status>

@@ -1,5 +1,6 @@
 // A lesson that has come to the page, as a file, by a link or pasted: kept, and begun; where it has mistakes, its text is opened with them.
 import { useEffect } from 'react';
+import { plural } from '../../base/words.ts';
 import { LESSONS } from '../../lessons/index.ts';
 import { MAX_LESSON, parseLesson } from '../../lessons/parse-lesson.ts';
 import { closeDrawer } from '../../state/choices.ts';
@@ -28,7 +29,7 @@ async function take(brought: Lesson): Promise<void> {
     return refuse('There is no such lesson', `The link names “${brought.id.slice(0, 60)}”. Open Lessons to see all of them.`);
   }
   const { name, text } = brought;
-  const { lesson, mistakes } = parseLesson(text);
+  const { lesson, mistakes, warnings } = parseLesson(text);
   if (text.length > MAX_LESSON) return refuse(`${name} was not opened`, mistakes[0]!.says);
   const id = keepOwnLesson(lesson?.id ?? 'without-a-title', text);
   if (mistakes.length > 0) {
@@ -40,6 +41,16 @@ async function take(brought: Lesson): Promise<void> {
     );
   }
   await openStop(readOwn(id)!.lesson!, 0);
+  // Warnings are for the author, and links are mostly opened by students.
+  const [warning] = brought.linked ? [] : warnings;
+  if (warning !== undefined)
+    showNotice({
+      id: 'opened',
+      tone: 'warning',
+      title: `${name} has ${plural(warnings.length, 'warning')}`,
+      text: `Line ${warning.line}: ${warning.says}`,
+      action: { label: 'Edit the lesson', run: () => openWriting(id) },
+    });
 }
 
 const refuse = (title: string, text: string): void => showNotice({ id: 'open', tone: 'error', title, text });

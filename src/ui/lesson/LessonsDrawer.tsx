@@ -14,6 +14,7 @@ import { chooseFile } from '../shell/OpenFile.tsx';
 import { readOwn } from '../../state/read-own.ts';
 import { comeBack, takeAgain } from './player.ts';
 import { sayProgress } from './progress.ts';
+import { Blocks } from './Prose.tsx';
 import { missedCards, type Card } from './recall.ts';
 import { Recall } from './Recall.tsx';
 import { openWriting } from './writing.ts';
@@ -170,7 +171,11 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
         {lesson.title}
         {progress?.done === true && <CircleCheck className="kit-icon" aria-hidden />}
       </h4>
-      <p>{lesson.about}</p>
+      <div className="lesson-markdown">
+        {lesson.intro.map((block, i) => (
+          <Blocks key={i} of={block} />
+        ))}
+      </div>
       <BuildsOn lesson={lesson} />
       {begun && (
         <div className="lesson-bar" aria-hidden>

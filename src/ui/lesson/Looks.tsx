@@ -5,6 +5,7 @@ import type { Look } from '../../lessons/lesson.ts';
 import { openDialog, setPanelOpen, showBeside, showOnPhone, useChoices, type Lit } from '../../state/choices.ts';
 import { openSideBySide } from '../../state/side-by-side.ts';
 import { useLesson } from './player.ts';
+import { Spans } from './Prose.tsx';
 
 /** Where a lesson's panels stand in the page. */
 const PARTS: Readonly<Record<Look['panel'], string>> = {
@@ -46,7 +47,9 @@ export function Looks({ looks }: { readonly looks: readonly Look[] }) {
             onClick={() => bringForward(look)}
           >
             <Eye className="kit-icon" aria-hidden />
-            {look.label}
+            <span>
+              <Spans of={look.label} inButton />
+            </span>
           </button>
         </li>
       ))}

@@ -1,21 +1,26 @@
-// A lesson's text: paragraphs with terms and code, nothing else.
-import { spansOf } from '../../lessons/index.ts';
+// A lesson's Markdown in the player. Emphasis marks a term where it is defined.
+import { memo } from 'react';
+import { parseBlocks, parseInline, withoutLinks } from '../../lessons/markup.ts';
+import { Markup } from '../kit/Markup.tsx';
+import './prose.css';
 
 export function Prose({ paragraphs }: { readonly paragraphs: readonly string[] }) {
   return (
-    <div className="lesson-prose">
-      {paragraphs.map((text) => (
-        <p key={text}>
-          <Spans of={text} />
-        </p>
+    <div className="lesson-prose lesson-markdown">
+      {paragraphs.map((text, i) => (
+        <Blocks key={i} of={text} />
       ))}
     </div>
   );
 }
 
-export function Spans({ of }: { readonly of: string }) {
-  return spansOf(of).map((s, i) => {
-    if (s.kind === 'code') return <code key={i}>{s.text}</code>;
-    return s.kind === 'term' ? <dfn key={i}>{s.text}</dfn> : <span key={i}>{s.text}</span>;
-  });
-}
+/** Block Markdown. The parent needs the class `lesson-markdown`. */
+export const Blocks = memo(function Blocks({ of }: { readonly of: string }) {
+  return <Markup nodes={parseBlocks(of)} emphasis="dfn" />;
+});
+
+/** Inline Markdown. Links become text inside a button. */
+export const Spans = memo(function Spans({ of, inButton = false }: { readonly of: string; readonly inButton?: boolean }) {
+  const nodes = parseInline(of);
+  return <Markup nodes={inButton ? withoutLinks(nodes) : nodes} emphasis="dfn" />;
+});

@@ -1,6 +1,7 @@
 // A lesson’s text, written beside the lesson: what is typed is shown at once, what leads to the stop at the cursor is run anew, and each mistake has its line.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
+import { withEngineField } from '../../lessons/engine-field.ts';
 import { minutesOf } from '../../lessons/index.ts';
 import type { Mistake, ReadLesson } from '../../lessons/parse-lesson.ts';
 import { closeDrawer, useChoices } from '../../state/choices.ts';
@@ -68,7 +69,7 @@ function Writing({ id }: { readonly id: string }) {
         <Button size="sm" icon={Download} onClick={() => (keepNow(), saveLesson(id))}>
           Save as a file
         </Button>
-        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(text, () => saveLesson(id))}>
+        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withEngineField(text), () => saveLesson(id))}>
           Copy a link
         </Button>
         {phone && (
@@ -85,7 +86,7 @@ function Writing({ id }: { readonly id: string }) {
         onChange={setText}
         onLine={setLine}
       />
-      <Mistakes mistakes={mistakes} onGo={(to) => goToLine(field.current!, to)}>
+      <Mistakes mistakes={mistakes} warnings={read.warnings} onGo={(to) => goToLine(field.current!, to)}>
         {read.lesson !== null && (
           <>
             No mistakes. {plural(read.lesson.stops.length, 'stop')}, about {plural(minutesOf(read.lesson), 'minute')}.
@@ -125,22 +126,30 @@ function useLivePreview(id: string, read: ReadLesson, stop: number): Mistake | n
 
 interface MistakesProps {
   readonly mistakes: readonly Mistake[];
+  readonly warnings: readonly Mistake[];
   readonly onGo: (line: number) => void;
   /** Where there are none. */
   readonly children: ReactNode;
 }
 
-function Mistakes({ mistakes, onGo, children }: MistakesProps) {
-  if (mistakes.length === 0) return <Status className="writing-fine">{children}</Status>;
+function Mistakes({ mistakes, warnings, onGo, children }: MistakesProps) {
+  const items = [...mistakes, ...warnings.map(({ line, says }) => ({ line, says: `Warning: ${says}` }))];
+  if (items.length === 0) return <Status className="writing-fine">{children}</Status>;
   return (
-    <section className="writing-mistakes" aria-label="Mistakes">
+    <section
+      className="writing-mistakes"
+      aria-label={mistakes.length > 0 ? 'Mistakes' : 'Warnings'}
+      data-only-warnings={mistakes.length === 0 || undefined}
+    >
       <Status>
         <TriangleAlert className="kit-icon" aria-hidden />
-        {plural(mistakes.length, 'mistake')}
+        {[mistakes.length > 0 && plural(mistakes.length, 'mistake'), warnings.length > 0 && plural(warnings.length, 'warning')]
+          .filter(Boolean)
+          .join(', ')}
       </Status>
       <ol>
-        {mistakes.map(({ line, says }) => (
-          <li key={`${line} ${says}`}>
+        {items.map(({ line, says }, i) => (
+          <li key={i}>
             <button type="button" onClick={() => onGo(line)}>
               <b>Line {line}.</b> {says}
             </button>

@@ -25,6 +25,7 @@ const stop = (id: string, question: ReturnType<typeof ask> | null) => ({
 const lesson: Lesson = {
   id: 'l',
   title: 'L',
+  intro: [],
   about: '',
   teaches: [],
   scenario: '',

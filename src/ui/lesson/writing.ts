@@ -1,6 +1,8 @@
 // A lesson that is being written: the example that one begins with, the stop at the cursor, and the lesson beside its text: shown anew where what leads to that stop has
 // changed.
 import doc from '../../lessons/LESSONS.md?raw';
+import { withEngineField } from '../../lessons/engine-field.ts';
+import { exampleIn } from '../../lessons/guide.ts';
 import { mistakeOf } from '../../lessons/lesson-scenarios.ts';
 import { idOf } from '../../lessons/lesson-lines.ts';
 import { parseLesson, type Mistake, type ReadLesson } from '../../lessons/parse-lesson.ts';
@@ -14,7 +16,7 @@ import { scenarioShown, tryStop, useLesson } from './player.ts';
 export { doc as HOW_TO_WRITE };
 
 /** The lesson that the document explains. */
-export const EXAMPLE = /````markdown\n([^]*?)````/.exec(doc)![1]!;
+export const EXAMPLE = withEngineField(exampleIn(doc));
 
 /** Puts the text into the field. Returns its id. */
 export function writeLessonText(text: string): string {
@@ -48,7 +50,7 @@ export function keepText(id: string, text: string): void {
 
 export function saveLesson(id: string): void {
   const own = ownLesson(id);
-  if (own !== undefined) download(`${own.name}.md`, own.text, 'text/markdown');
+  if (own !== undefined) download(`${own.name}.md`, withEngineField(own.text), 'text/markdown');
 }
 
 /** The stop in whose part of the text the line is; the first where it is above them all. */

@@ -1,9 +1,10 @@
 // One rule of SPEC.md, in its words.
 import paxos from '../../paxos/SPEC.md?raw';
 import raft from '../../raft/SPEC.md?raw';
-import { spansOf } from '../../lessons/markup.ts';
+import { parseInline } from '../../lessons/markup.ts';
 import { ALL_CHECK_TITLES } from '../../sim/checks/wording.ts';
 import type { ProtocolName } from '../../sim/config.ts';
+import { Markup } from '../kit/Markup.tsx';
 import { rulesIn } from './rules.ts';
 import './rules.css';
 
@@ -19,9 +20,7 @@ export function Rule({ code, protocol = 'multi-paxos' }: { readonly code: string
         <span className="mono">{rule.code}</span> {rule.about}
       </h3>
       <p>
-        {spansOf(rule.text).map((s, i) =>
-          s.kind === 'code' ? <code key={i}>{s.text}</code> : s.kind === 'term' ? <em key={i}>{s.text}</em> : <span key={i}>{s.text}</span>,
-        )}
+        <Markup nodes={parseInline(rule.text)} />
       </p>
     </section>
   );

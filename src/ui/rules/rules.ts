@@ -1,4 +1,6 @@
 // The rules of SPEC.md by their codes, in its words: the page shows what the code is written by.
+import { LINE_ENDS } from '../../scenario/clean-text.ts';
+
 export interface Rule {
   readonly code: string;
   /** The heading that it stands under. */
@@ -10,7 +12,7 @@ export interface Rule {
 export function rulesIn(spec: string): ReadonlyMap<string, Rule> {
   const rules = new Map<string, Rule>();
   let about = '';
-  for (const paragraph of spec.split(/\n{2,}/)) {
+  for (const paragraph of spec.replace(LINE_ENDS, '\n').split(/\n{2,}/)) {
     about = /^## (.+)/.exec(paragraph)?.[1] ?? about;
     const [, code, text] = /^\*\*([A-Z]+\d+)\*\* ([^]+)$/.exec(paragraph.trim()) ?? [];
     if (code !== undefined && text !== undefined) rules.set(code, { code, about, text: text.replace(/\s*\n/g, ' ') });

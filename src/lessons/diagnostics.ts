@@ -1,0 +1,29 @@
+// Collects the mistakes and warnings found while a lesson is parsed.
+
+export interface Mistake {
+  /** Counted from 1. */
+  readonly line: number;
+  readonly says: string;
+}
+
+export const MAX_DIAGNOSTICS = 50;
+
+export class Diagnostics {
+  readonly mistakes: Mistake[] = [];
+  readonly warnings: Mistake[] = [];
+
+  error(line: number, says: string): void {
+    this.mistakes.push({ line, says });
+  }
+
+  warn(line: number, says: string): void {
+    const last = this.warnings.at(-1);
+    if (last?.line !== line || last.says !== says) this.warnings.push({ line, says });
+  }
+
+  /** The first mistakes and warnings, in the order of the text. */
+  result(): { readonly mistakes: readonly Mistake[]; readonly warnings: readonly Mistake[] } {
+    const first = (all: readonly Mistake[]): Mistake[] => [...all].sort((a, b) => a.line - b.line).slice(0, MAX_DIAGNOSTICS);
+    return { mistakes: first(this.mistakes), warnings: first(this.warnings) };
+  }
+}

@@ -1,0 +1,20 @@
+// Writes a line of plain text as Markdown that renders as the same text. Does not import the parser, so workers can write lessons without it.
+
+/** An underscore inside a word, and an ampersand or angle bracket before a space, have no meaning and stay readable. */
+const INLINE_MARKS = /[\\`*[\]~{]|[<&](?! )|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|(?<!\S)#|(?<=%)%/gu;
+
+export const escapeInline = (text: string): string =>
+  text.replace(/\S+ ?/g, (word) => {
+    const escaped = word.replace(INLINE_MARKS, '\\$&');
+    // Backslashes are literal inside a bare URL, so such a word must not be recognized as a URL.
+    return escaped === word ? word : escaped.replaceAll('://', '\\://');
+  });
+
+/** Keeps the start of a paragraph from being read as a list, quote, heading or rule. */
+export const escapeBlockStart = (markdown: string): string =>
+  markdown
+    .replace(/^(?:[-+>#]|\*(?= ))/, '\\$&')
+    .replace(/^(\d+)([.)])(?!\S)/, '$1\\$2')
+    .replace(/^[•–—]/, (bullet) => `&#${bullet.charCodeAt(0)};`);
+
+export const escapeParagraph = (text: string): string => escapeBlockStart(escapeInline(text));
