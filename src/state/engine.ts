@@ -42,7 +42,17 @@ const LOOK_MILLIS = 1000;
 const PATIENCE_LOOKS = 6;
 /** Opening may execute a whole run again. It says how far it is; silence for so long means that it is gone. */
 const LONG_PATIENCE_LOOKS = 90;
-const LONG: readonly Kind[] = ['start', 'open-trace', 'open-scenario', 'save', 'link', 'switch-branch', 'restore-branches', 'add-branch'];
+const LONG: readonly Kind[] = [
+  'start',
+  'runs',
+  'open-trace',
+  'open-scenario',
+  'save',
+  'link',
+  'switch-branch',
+  'restore-branches',
+  'add-branch',
+];
 const ASK_WHEN_SILENT_LOOKS = 4;
 const MAX_DEATHS = 3;
 const DEATHS_FORGOTTEN_LOOKS = 60;

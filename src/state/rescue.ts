@@ -1,19 +1,23 @@
-// The stored run as a file without the engine, which may not come up with it.
+// Access to stored runs without the engine, and the ways out when the engine cannot open a run.
+import type { FromRescue, RescueRequest } from '../worker/rescue-protocol.ts';
 import { engine } from './engine.ts';
 import { download } from './files.ts';
 import { showNotice, useRunState } from './run-state.ts';
 import { makeRescueWorker } from './side-workers.ts';
 import { home, startFrom } from './tab.ts';
 
-export async function saveStored(): Promise<void> {
+export function askRunStorage<R extends RescueRequest>(request: R): Promise<FromRescue<R['type']>> {
   const worker = makeRescueWorker();
-  if (worker === null) return;
-  const answer = await new Promise<Parameters<NonNullable<typeof worker.onmessage>>[0]['data']>((resolve) => {
-    worker.onmessage = ({ data }) => resolve(data);
-    worker.onerror = (event) => resolve({ error: event.message || 'The part of the page that reads it could not be loaded.' });
-    worker.postMessage({ home: home(), run: startFrom(useRunState.getState().run, null).wanted ?? null });
-  });
-  worker.terminate();
+  if (worker === null) return Promise.resolve({ error: 'A stand-alone page does not store runs.' });
+  return new Promise<FromRescue<R['type']>>((resolve) => {
+    worker.onmessage = ({ data }) => resolve(data as FromRescue<R['type']>);
+    worker.onerror = (event) => resolve({ error: event.message || 'The code that reads stored runs could not be loaded.' });
+    worker.postMessage({ ...request, home: home() });
+  }).finally(() => worker.terminate());
+}
+
+export async function saveStored(): Promise<void> {
+  const answer = await askRunStorage({ type: 'trace', run: startFrom(useRunState.getState().run, null).wanted ?? null });
   if ('error' in answer) return showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: answer.error });
   download(answer.name, answer.text);
   const text = 'The run can be opened from it again, here or in another browser.';

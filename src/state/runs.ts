@@ -5,6 +5,8 @@ import { attempt } from './actions.ts';
 import { engine } from './engine.ts';
 import { download, openKept } from './files.ts';
 import { askOthers } from './others.ts';
+import { askRunStorage } from './rescue.ts';
+import { showNotice } from './run-state.ts';
 
 interface Runs {
   /** Null: not asked for yet. */
@@ -39,8 +41,29 @@ export const openRun = (run: KeptRun): Promise<boolean> => withRun(run, async ()
 export const renameRun = (run: KeptRun, title: string): Promise<null> =>
   withRun(run, () => attempt('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
 
-export const removeRun = (run: KeptRun): Promise<null> =>
-  withRun(run, () => attempt('The run was not deleted', () => engine.request('remove-run', { run: run.id })));
+/** Deletes a run, which frees its space at once. The notice holds a copy for undo. */
+export const removeRun = (run: KeptRun): Promise<void> =>
+  withRun(run, async () => {
+    const copy = await askRunStorage({ type: 'export', run: run.id });
+    const removed = await attempt('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
+    if (removed === null) return;
+    const records = 'error' in copy ? [] : copy.records;
+    showNotice({
+      id: `deleted:${run.id}`,
+      tone: 'info',
+      title: 'The run was deleted',
+      text: `“${run.title || 'Untitled run'}”${records.length === 0 ? ' could not be read, so this cannot be undone' : ''}.`,
+      action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
+    });
+  });
+
+async function undoRemoval(run: KeptRun, records: readonly unknown[]): Promise<void> {
+  const reply = await askRunStorage({ type: 'import', records });
+  const problem = 'error' in reply ? reply.error : reply.problems[0];
+  if (problem === undefined) return lookAtRuns();
+  const action = { label: 'Try again', run: () => void undoRemoval(run, records) };
+  showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
+}
 
 /** Downloads a run as a trace file, without opening it. Whether there is a file. */
 export const saveRun = (run: KeptRun): Promise<boolean> =>

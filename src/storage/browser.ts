@@ -1,14 +1,17 @@
 // The stores of this browser: databases, files and markers by name. Each place where Synod is served has runs of its own, so that two on one host
 // do not write into one another's.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import type { Durable } from './durable.ts';
+import { toFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { Library, makeMemoryList, type RunEntry, type RunList } from './library.ts';
 import { openMarker } from './marker.ts';
 import { openMomentTable } from './moments.ts';
 import { openWith, type Platform } from './open.ts';
-import { openOpfs } from './opfs.ts';
+import { openOpfs, snapshotOpfs } from './opfs.ts';
 import { newToken, openTabs } from './owner.ts';
-import { COPIES } from './second-copy.ts';
+import { readRunContent, type RunContent } from './run-content.ts';
+import { COPIES, FILES } from './second-copy.ts';
 import type { Opened, OpenOptions } from './store.ts';
 
 /** The store of the time when a browser kept one run for all pages of a host. It belongs to the first page that opens it. */
@@ -35,7 +38,14 @@ export function openLibrary(home: string): Library {
     stores: () => storesNamed(`${own} `, home),
     open: (id, options) => openWith(platformOf(id, home), options),
     engineOf: (id) => engineOf(id, home),
+    read: async (id) => {
+      const files = await snapshotOpfs(id, FILES);
+      return readRunContent(await openExisting(id), files);
+    },
+    write,
+    isInUse,
     drop,
+    acceptsId: (id) => id.startsWith(own) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(own.length)),
     // By its time: where the list is lost, the newest is opened.
     newId: () => `${own} ${new Date().toISOString().slice(0, 23).replace(/[:.]/g, '')} ${newToken()}`,
     now: () => Date.now(),
@@ -62,6 +72,11 @@ function openList(name: string): RunList {
   return {
     all: () => using((db) => db.getAll('runs')),
     put: (entry) => using(async (db) => void (await db.put('runs', entry))),
+    update: (id, change) =>
+      using(async (db) => {
+        const { store, done } = db.transaction('runs', 'readwrite');
+        await Promise.all([store.get(id).then((entry) => entry && store.put({ ...entry, ...change })), done]);
+      }),
     remove: (id) => using((db) => db.delete('runs', id)),
   };
 }
@@ -103,8 +118,36 @@ function exists(name: string): Promise<boolean> {
       request.result.close();
       resolve(true);
     };
-    request.onerror = () => resolve(false);
+    request.onerror = (event) => {
+      event.preventDefault();
+      resolve(false);
+    };
   });
+}
+
+async function openExisting(name: string): Promise<Durable | null> {
+  return typeof indexedDB !== 'undefined' && (await exists(name)) ? openIndexedDb({ name }) : null;
+}
+
+async function isInUse(name: string): Promise<boolean> {
+  const durable = await openExisting(name);
+  const owner = (await durable?.owner().finally(durable.close)) ?? '';
+  return owner !== '' && openTabs(name).isThere(owner);
+}
+
+async function write(name: string, run: RunContent): Promise<void> {
+  const durable = await openIndexedDb({ name });
+  const isEmpty = (await durable.load({ rows: false })) === null;
+  try {
+    // Another tab may be restoring the same file.
+    if (isEmpty) await durable.reset({ ...run, disks: [], damage: [], needsReplay: true }, { commits: 0, changes: 0 });
+  } catch (thrown) {
+    // An empty database would be listed as a run without a title.
+    if (toFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
+    throw thrown;
+  } finally {
+    durable.close();
+  }
 }
 
 async function isOurs(home: string): Promise<boolean> {

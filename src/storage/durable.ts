@@ -33,6 +33,8 @@ export interface StoredRun extends About {
   readonly disks: readonly (readonly DiskRow[])[];
   /** One sentence for each row or store that was not as it should be. */
   readonly damage: readonly string[];
+  /** The run was restored without its disks. They are rebuilt when it is first opened. */
+  readonly needsReplay?: true;
 }
 
 /** What a commit changes on one node's disk: first what goes, then what comes. */
@@ -87,8 +89,8 @@ export interface Durable {
   owner(): Promise<string>;
   /** From now on writes of others fail, those of tabs that have slept as well. @throws StorageFailure */
   claim(token: string): Promise<void>;
-  /** What is stored, or null where nothing is. A header that cannot be read is `unreadable`. @throws StorageFailure */
-  load(): Promise<Loaded | { readonly unreadable: string } | null>;
+  /** What is stored, or null where nothing is. A header that cannot be read is `unreadable`. With `rows: false` the disks may be left out, and no commit may follow. @throws StorageFailure */
+  load(options?: { readonly rows: boolean }): Promise<Loaded | { readonly unreadable: string } | null>;
   /** Resolves when the bytes are safe. @throws StorageFailure (quota, closed by another version, aborted) */
   commit(commit: Commit, progress: Progress): Promise<void>;
   /** Replaces everything by this run, in one transaction. */

@@ -1,5 +1,6 @@
 // A store that keeps nothing beyond the page, where that is meant: for the stand-alone page. It asks the browser for nothing, finds nothing, and
 // has nothing to report.
+import { failure } from './failure.ts';
 import { KeptStore } from './kept-store.ts';
 import { makeMemoryDurable } from './memory.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
@@ -15,6 +16,10 @@ export const openNothing = (): Library =>
     stores: () => Promise.resolve([]),
     open: (_id, options) => openInMemory(options),
     engineOf: () => Promise.resolve(null),
+    read: () => Promise.resolve(null),
+    write: () => Promise.reject(failure('unavailable')),
+    isInUse: () => Promise.resolve(false),
+    acceptsId: () => false,
     drop: () => Promise.resolve(),
     newId: newToken,
     now: () => 0,

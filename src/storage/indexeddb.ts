@@ -67,7 +67,7 @@ export async function openIndexedDb(
         await connection.use().put('meta', { key: 'owner', token: wanted, home });
         token = wanted;
       }),
-    load: () => guarded(() => load(connection.use(), ledger, options.progress)),
+    load: ({ rows } = { rows: true }) => guarded(() => load(connection.use(), ledger, rows, options.progress)),
     commit: (commit, progress) => guarded(() => write(planCommit(ledger, commit, progress), false)),
     reset: (run, progress) => guarded(() => write(planReset(ledger, run, progress), true)),
     rows: (node, from, count) => guarded(() => readRows(connection.use(), ledger, node, from, count)),
@@ -201,6 +201,7 @@ const ownerIn = (found: StoredText | Owner | undefined): string => (found !== un
 async function load(
   db: Database,
   ledger: Ledger,
+  withRows: boolean,
   progress: IndexedDbOptions['progress'],
 ): Promise<Loaded | { readonly unreadable: string } | null> {
   const tx = db.transaction(STORES, 'readonly');
@@ -209,7 +210,7 @@ async function load(
   const assembly = new Assembly(texts, entries);
   const lsns: number[][] = [];
   let read = 0;
-  for (let range: IDBKeyRange | null = null; ;) {
+  for (let range: IDBKeyRange | null = null; withRows;) {
     const page: StoredRow[] = await tx.objectStore('rows').getAll(range, PAGE);
     assembly.addRows(page);
     for (const row of page) if (isNode(row.node)) (lsns[row.node] ??= []).push(row.lsn);

@@ -81,23 +81,6 @@ describe('the runs of a browser', () => {
     expect(await library.all()).toEqual([]);
     expect((await indexedDB.databases()).map((d) => d.name)).toEqual(['synod %2Fa%2F']);
   });
-
-  it('that nobody has touched do not pile up', async () => {
-    const library = openLibrary('/a/');
-    const touched = await begun(library, 'Mine');
-    const clock = vi.spyOn(Date, 'now');
-    for (let i = 0; i < 12; i++) {
-      clock.mockReturnValue(Date.parse('2030-01-01') + i);
-      const { id } = await begun(library, `World ${i}`, 10);
-      await library.note(id, { ...facts, title: `World ${i}`, touched: false });
-      await library.tidy(id);
-    }
-    clock.mockRestore();
-    const left = (await library.all()).map((r) => r.title);
-    expect(left).toHaveLength(10);
-    expect(left).toContain('Mine');
-    expect((await library.all()).some((r) => r.id === touched.id)).toBe(true);
-  });
 });
 
 describe('the one run of the time when a browser kept one', () => {

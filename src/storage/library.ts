@@ -1,6 +1,8 @@
 // The runs that this browser keeps for the page: each in a store of its own, so that opening one never touches another. Which there are is known
 // from a list, and, where that is lost, from the stores themselves.
 import type { Micros } from '../base/units.ts';
+import { hasUserChanges, isRecreatable } from './eviction.ts';
+import type { RunContent } from './run-content.ts';
 import type { Opened, OpenOptions } from './store.ts';
 
 /** What is known of a kept run without opening it. */
@@ -15,8 +17,10 @@ export interface RunEntry {
   readonly at: Micros;
   /** How much its store holds, about, in bytes. */
   readonly bytes: number;
-  /** A person has done or written something in it. Otherwise it can be begun again. */
+  /** The user has acted or written in the run. `false` may be out of date, so it never justifies eviction. */
   readonly touched: boolean;
+  /** The run is known to differ from every built-in world. */
+  readonly custom?: boolean;
 }
 
 /** The browser, or what stands in for it in tests. */
@@ -27,6 +31,14 @@ export interface LibraryPlatform {
   readonly open: (id: string, options: OpenOptions) => Promise<Opened>;
   /** The engine that its run was executed by, as it says itself; null: there is none, or it cannot be read. */
   readonly engineOf: (id: string) => Promise<number | null>;
+  /** Null: the store is empty. Throws if the run is damaged. */
+  readonly read: (id: string) => Promise<RunContent | null>;
+  /** Fills a new store. */
+  readonly write: (id: string, run: RunContent) => Promise<void>;
+  /** Whether a live tab has the run open for writing. */
+  readonly isInUse: (id: string) => Promise<boolean>;
+  /** Whether `newId` could have returned this ID. */
+  readonly acceptsId: (id: string) => boolean;
   /** Empties and deletes the store. */
   readonly drop: (id: string) => Promise<void>;
   readonly newId: () => string;
@@ -36,11 +48,13 @@ export interface LibraryPlatform {
 export interface RunList {
   all(): Promise<readonly RunEntry[]>;
   put(entry: RunEntry): Promise<void>;
+  /** Changes an entry atomically, if it exists. */
+  update(id: string, change: Partial<RunEntry>): Promise<void>;
   remove(id: string): Promise<void>;
 }
 
-/** Runs that nobody has touched are kept up to this number: worlds that were looked at would fill the list. */
-const MOST_UNTOUCHED = 8;
+/** How many unchanged built-in worlds are kept besides the open run. */
+const MAX_RECREATABLE = 8;
 
 export class Library {
   private readonly platform: LibraryPlatform;
@@ -94,12 +108,61 @@ export class Library {
     await this.platform.list.remove(id);
   }
 
-  /** Lets go of the oldest runs that nobody has touched. `open`: not these. */
+  /** The stored run, without opening it. Null: the store is empty. Throws if the run is damaged. */
+  read(id: string): Promise<RunContent | null> {
+    return this.platform.read(id);
+  }
+
+  isInUse(id: string): Promise<boolean> {
+    return this.platform.isInUse(id);
+  }
+
+  /** Stores a restored run and adds its ID to `taken`. The run keeps its former ID where possible, because lesson progress refers to it. */
+  async add(run: RunContent, former: Pick<RunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<void> {
+    const { acceptsId, newId, write, list } = this.platform;
+    const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
+    taken.add(id);
+    await write(id, run);
+    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run) });
+  }
+
+  /** Like `all`, but entries that look evictable are first checked against their stored runs. A closed tab leaves its entry out of date. */
+  async reviewed(): Promise<readonly RunEntry[]> {
+    const entries: RunEntry[] = [];
+    for (const entry of await this.all()) entries.push(await this.review(entry));
+    return entries;
+  }
+
+  /** Evicts the oldest unchanged built-in worlds, except the run `open` and runs that are open in other tabs. */
   async tidy(open: string): Promise<void> {
-    const untouched = (await this.all()).filter((e) => !e.touched && e.id !== open);
-    for (const { id } of untouched.slice(MOST_UNTOUCHED)) await attempt(() => this.remove(id), undefined);
+    const surplus = (entries: readonly RunEntry[]): readonly RunEntry[] =>
+      entries.filter((e) => looksEvictable(e) && e.id !== open).slice(MAX_RECREATABLE);
+    if (surplus(await this.all()).length === 0) return;
+    for (const entry of surplus(await this.reviewed()))
+      await attempt(async () => {
+        // Asking the other tabs takes time, so the run is read again afterwards.
+        if (!(await this.isInUse(entry.id)) && looksEvictable(await this.review(entry))) await this.remove(entry.id);
+      }, undefined);
+  }
+
+  private async review(entry: RunEntry): Promise<RunEntry> {
+    if (!looksEvictable(entry)) return entry;
+    const run = await attempt(() => this.read(entry.id), null);
+    if (run !== null && isRecreatable(run)) return entry;
+    const change = { ...(run === null ? {} : summaryOf(run)), custom: true };
+    await attempt(() => this.platform.list.update(entry.id, change), undefined);
+    return { ...entry, ...change };
   }
 }
+
+const looksEvictable = (entry: RunEntry): boolean => !entry.touched && entry.custom !== true;
+
+const summaryOf = (run: RunContent): Pick<RunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
+  title: run.title,
+  events: run.cut.event,
+  at: run.cut.at,
+  touched: hasUserChanges(run),
+});
 
 /** Of which only the store is left. */
 const unknownRun = (id: string): RunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
@@ -120,6 +183,9 @@ export function makeMemoryList(): RunList {
   return {
     all: () => Promise.resolve([...entries.values()]),
     put: async (entry) => void entries.set(entry.id, entry),
+    update: async (id, change) => {
+      if (entries.has(id)) entries.set(id, { ...entries.get(id)!, ...change });
+    },
     remove: async (id) => void entries.delete(id),
   };
 }

@@ -1,6 +1,6 @@
 // The second copy's files in the origin-private file system, by synchronous access handles: a write is with the operating system when it
 // returns, a flush on the disk. Only a worker has them, and only on a page that was served securely (or from this machine).
-import type { ByteFile, Files } from './files.ts';
+import { makeMemoryFiles, type ByteFile, type Files } from './files.ts';
 
 /** What TypeScript's library for pages leaves out. */
 interface AccessHandle {
@@ -26,6 +26,21 @@ export async function openOpfs(folder: string): Promise<Files | null> {
   if (root === null) return null;
   const directory = await root.getDirectoryHandle(folder, { create: true });
   return { open: async (name) => fileOf(await accessHandle((await directory.getFileHandle(name, { create: true })) as Handle)) };
+}
+
+/** An in-memory copy of the files, read without locking them. Null if they are missing or unreadable. */
+export async function snapshotOpfs(folder: string, names: readonly string[]): Promise<Files | null> {
+  try {
+    const directory = await (await navigator.storage.getDirectory()).getDirectoryHandle(folder);
+    const files = makeMemoryFiles();
+    for (const name of names) {
+      const file = await (await directory.getFileHandle(name)).getFile();
+      files.bytes.set(name, new Uint8Array(await file.arrayBuffer()));
+    }
+    return files;
+  } catch {
+    return null;
+  }
 }
 
 async function accessHandle(handle: Handle): Promise<AccessHandle> {

@@ -77,7 +77,7 @@ function choose({ first, second, marker }: Findings): Plan {
 }
 
 /** IndexedDB has lost something that the second copy has: a later run, or commits that were acknowledged. */
-function isBehind({ run, progress }: Loaded, found: SecondFound): boolean {
+export function isBehind({ run, progress }: Loaded, found: SecondFound): boolean {
   const { session } = found.copy.head;
   return session === run.session ? progress.commits < reach(found) : session > run.session;
 }
@@ -96,6 +96,8 @@ function keepFirst(loaded: Loaded, second: SecondState): Plan {
   if (same && found.acknowledged.commits > progress.commits)
     notices.push(NOTICES.commitsLost(found.acknowledged.commits - progress.commits));
   const base = { rows: run.disks, damaged: damagedNodes, cut: run.cut, session: run.session, progress };
+  if (journalWhole && run.needsReplay === true)
+    return { act: 'rebuild', run: runOf(run), ...base, notices, otherwise: { act: 'nothing', notices: [] } };
   if (journalWhole) {
     if (second.kind === 'nothing') notices.push(NOTICES.secondMissing());
     else if (same && !found.whole) notices.push(NOTICES.secondDamaged(found.damage));

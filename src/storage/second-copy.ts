@@ -49,7 +49,7 @@ export interface SecondCopy {
 
 /** The journal's two files, by turns. */
 export const COPIES = ['journal-a', 'journal-b'] as const;
-const FILES = [...COPIES, 'mark'] as const;
+export const FILES = [...COPIES, 'mark'] as const;
 /** A file that has grown by this much since its base, and to twice its base, gets a new base. */
 const GROWTH = 1_000_000;
 /** Marks are flushed at the latest after this many. */

@@ -56,9 +56,18 @@ export interface StoredHeader {
   /** When the run began. */
   readonly title: string;
   readonly header: RunHeader;
+  /** See `StoredRun`. */
+  readonly needsReplay?: true;
 }
 const storedWith = (header: typeof headerSchema): v.GenericSchema<unknown, StoredHeader> =>
-  v.strictObject({ layout: v.literal(LAYOUT), engine: count, session: sessionSchema, title: titleSchema, header });
+  v.strictObject({
+    layout: v.literal(LAYOUT),
+    engine: count,
+    session: sessionSchema,
+    title: titleSchema,
+    header,
+    needsReplay: v.exactOptional(v.literal(true)),
+  });
 const [ofToday, ofEarlier] = [storedWith(headerSchema), storedWith(earlierHeaderSchema)];
 const isEarlier = (found: unknown): boolean =>
   typeof found === 'object' && found !== null && 'engine' in found && Number(found.engine) < ENGINE_VERSION;
@@ -94,7 +103,7 @@ export const storedHeader = (run: Pick<StoredRun, 'session' | 'title' | 'header'
   title: run.title,
   header: run.header,
 });
-export const headerText = (run: StoredRun): StoredText => stored('header', storedHeader(run));
+export const headerText = (run: StoredRun): StoredText => stored('header', { ...storedHeader(run), needsReplay: run.needsReplay });
 export const aboutText = (about: About): StoredText => stored('about', aboutOf(about));
 export const branchesText = (branches: readonly StoredBranch[]): StoredText => stored('branches', branches);
 export const cutText = (
@@ -176,6 +185,7 @@ export class Assembly {
       cut: cut.value.cut,
       disks: this.disks.slice(0, disks),
       damage: this.damage,
+      ...(header.value.needsReplay === true ? { needsReplay: true } : {}),
     };
     if (!branches.value.some((b) => b.id === run.cut.branch))
       this.damageJournal(`The stored cut is on branch ${run.cut.branch}, which is not stored.`);

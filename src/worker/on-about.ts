@@ -3,6 +3,7 @@
 import { must, openRun } from './handler-context.ts';
 import type { HandlerContext, Handler } from './host.ts';
 import { mayChange, type LiveRun } from './live-run.ts';
+import { noteRun } from './on-open.ts';
 
 export const about: Handler<'about'> = (context, { title, author, notes }) =>
   writing(context, ({ timeline }) => {
@@ -21,9 +22,11 @@ function writing<T>(context: HandlerContext, change: (run: LiveRun) => T): Promi
   return context.queue.run(async () => {
     const run = openRun(context);
     mayChange(run);
+    const { title } = run.timeline.writing;
     const done = change(run);
     run.recorder.aboutDiffers();
     await run.recorder.keep(run.timeline);
+    if (run.timeline.writing.title !== title) await noteRun(context);
     void run.recorder.store.past.keepBookmarks(run.timeline);
     context.sender.changed(true);
     return done;

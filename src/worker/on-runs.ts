@@ -77,6 +77,9 @@ async function using<T>(
 export const removeRun: Handler<'remove-run'> = (context, { run: id }) =>
   context.queue.run(async () => {
     if (context.run?.recorder.id === id) throw new Refused('The run that is open cannot be deleted; open another one first.');
+    // A run whose store does not open can still be deleted.
+    const inUse = libraryOf(context).isInUse(id);
+    if (await inUse.catch(() => false)) throw new Refused('That run is open in another tab.');
     await libraryOf(context).remove(id);
     return null;
   });

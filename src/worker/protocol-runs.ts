@@ -76,6 +76,8 @@ export interface KeptRun {
   readonly bytes: number;
   /** A person has done or written something in it. */
   readonly touched: boolean;
+  /** The run is not an unchanged built-in world, so it is never evicted. */
+  readonly custom?: boolean;
 }
 
 /** What begins where nothing is stored: the trace where there is one, and the scenario where there is none or it cannot be opened. */

@@ -1,10 +1,20 @@
-// What the page and the worker that reads a stored run say to one another: one question, one answer.
+// Messages of the worker that reads and writes stored runs without an engine. Each worker answers one request.
+import type { ExportedRuns, ImportedRuns } from '../storage/run-backup.ts';
 
-export interface ToRescue {
-  /** The path of the page's folder. */
-  readonly home: string;
-  /** The run by its id; null: the one used last. */
-  readonly run: string | null;
+export type RescueRequest =
+  /** A run as a trace file. Null: the run used last. */
+  | { readonly type: 'trace'; readonly run: string | null }
+  /** A run as a backup record. Null: all runs. */
+  | { readonly type: 'export'; readonly run: string | null }
+  | { readonly type: 'import'; readonly records: readonly unknown[] };
+
+export interface RescueReplies {
+  trace: { readonly name: string; readonly text: string };
+  export: ExportedRuns;
+  import: ImportedRuns;
 }
 
-export type FromRescue = { readonly name: string; readonly text: string } | { readonly error: string };
+/** `home`: the path of the page's folder. */
+export type ToRescue = RescueRequest & { readonly home: string };
+
+export type FromRescue<Type extends keyof RescueReplies = keyof RescueReplies> = RescueReplies[Type] | { readonly error: string };

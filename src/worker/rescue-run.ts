@@ -18,7 +18,7 @@ type Stored = Pick<
 /** A store that does not answer in this time is given up. */
 const PATIENCE_MS = 6_000;
 
-export async function rescued(platform: Platform): Promise<FromRescue> {
+export async function rescued(platform: Platform): Promise<FromRescue<'trace'>> {
   const whys: string[] = [];
   for (const read of [firstCopy, secondCopy]) {
     try {
@@ -68,7 +68,7 @@ async function digestsOf({ moments }: Platform, run: Stored): Promise<ReadonlyMa
   }
 }
 
-function fileOf(stored: Stored, digests: ReadonlyMap<number, readonly DigestAt[]>): FromRescue {
+function fileOf(stored: Stored, digests: ReadonlyMap<number, readonly DigestAt[]>): FromRescue<'trace'> {
   return { name: `${fileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 

@@ -27,6 +27,8 @@ export class Shelf {
         return opened;
       },
       open: async (wanted, options) => this.watched(await library.open(wanted, { ...options, engine: this.engine })),
+      // Hosts of every engine list runs with `all`.
+      all: () => library.reviewed(),
       note: (id, facts) => (id === this.blank ? this.takesOver() : library.note(id, facts)),
       tidy: (id) => (id === this.blank ? Promise.resolve() : library.tidy(id)),
     });

@@ -8,6 +8,7 @@ import { makeMemoryMarker } from '../storage/marker.ts';
 import { makeMemoryDurable, makeTables } from '../storage/memory.ts';
 import { makeMemoryMoments } from '../storage/moments.ts';
 import { openWith, type Platform } from '../storage/open.ts';
+import { readRunContent } from '../storage/run-content.ts';
 import { makeHost, type HostDeps } from './host.ts';
 import type { FromWorker, Replies, Request } from './protocol.ts';
 
@@ -28,6 +29,10 @@ export class Device {
     stores: () => Promise.resolve([]),
     open: (id, options) => openWith(this.storeOf(id).platform(), options),
     engineOf: async (id) => Number(/"engine":(\d+)/.exec(this.storeOf(id).tables.meta.get('header')?.text ?? '')?.[1] ?? 0) || null,
+    read: (id) => readRunContent(makeMemoryDurable(this.storeOf(id).tables), this.storeOf(id).files),
+    write: () => Promise.reject(new Error('Test restores with the IndexedDB library.')),
+    isInUse: () => Promise.resolve(!this.mine),
+    acceptsId: () => false,
     drop: async (id) => void this.others.delete(id),
     newId: () => `run ${++this.stores}`,
     now: () => ++this.clock,

@@ -1,4 +1,4 @@
-// Asked before a run is deleted: it cannot be had back, but for a file.
+// Confirms the deletion of a run and offers to save the run first.
 import { removeRun, saveRun } from '../../state/runs.ts';
 import type { KeptRun } from '../../worker/protocol.ts';
 import { Button } from '../kit/Button.tsx';
@@ -19,7 +19,7 @@ export function DeleteDialog({ run, onDone }: { readonly run: KeptRun; readonly 
       open
       onClose={onDone}
       title={`Delete “${titleOf(run)}”?`}
-      text={`${run.touched ? 'What you did in it is deleted as well. ' : ''}A deleted run cannot be brought back. Saved as a file, it can be opened again at any time.`}
+      text={`${run.touched ? 'What you did in it is deleted as well. ' : ''}You can undo this right afterwards. To open the run again later, save it as a file.`}
       actions={
         <>
           <Button onClick={onDone}>Keep it</Button>

@@ -7,7 +7,7 @@ import type { KeptRun } from '../../worker/protocol.ts';
 import { IconButton } from '../kit/Button.tsx';
 import { uncoverStage } from '../shell/layout-mode.ts';
 import { RenameField } from '../timeline/RenameField.tsx';
-import { sayLength, sayWhen, titleOf } from './run-words.ts';
+import { describeUse, sayLength, sayWhen, titleOf } from './run-words.ts';
 
 interface RunCardProps {
   readonly run: KeptRun;
@@ -39,7 +39,7 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
         </span>
         <span className="run-when">{sayWhen(run, open || elsewhere, now)}</span>
         <span className="run-when">{sayLength(run)}</span>
-        <span className="run-when">{busy ? 'One moment' : run.touched ? 'You did something in it' : 'Only watched so far'}</span>
+        <span className="run-when">{busy ? 'One moment' : describeUse(run)}</span>
       </button>
       {renaming && <RenameField name={run.title} of="run" onDone={rename} />}
       <span className="run-acts">

@@ -32,6 +32,11 @@ export function sayLength({ begun, events, at, bytes }: KeptRun): string {
   return `${plural(events, 'event')}, ${formatSpan(at)} · ${formatBytes(bytes)}`;
 }
 
+export function describeUse({ touched, custom }: KeptRun): string {
+  if (touched) return 'You did something in it';
+  return custom === true ? 'Kept until you delete it' : 'Only watched so far';
+}
+
 /** The runs whose titles have all the words. */
 export function findRuns(runs: readonly KeptRun[], search: string): readonly KeptRun[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
