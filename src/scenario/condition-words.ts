@@ -8,7 +8,7 @@ import { printOperation } from '../paxos/entry.ts';
 import type { Condition, Where } from './condition.ts';
 import { OCCURRENCES, type Occurrence, type OccurrenceName } from './occurrences.ts';
 import { printPattern, takePattern } from './pattern.ts';
-import { attempt, NO_OP, readBallot, takeOperation, unfit, Words } from './words.ts';
+import { attempt, NO_OP, readBallot, takeMemberSets, takeOperation, takeOperationTextIf, unfit, Words } from './words.ts';
 
 /** `gap 14`, `applied 14 everywhere`, `leader n3 and open 3`. `nodes`: how many the cluster has, where known. */
 export function parseCondition(text: string, nodes?: number): Result<Condition> {
@@ -157,14 +157,7 @@ function takeNodeAndSlot(words: Words): { readonly slot: Slot; readonly where: W
 // `configuration {n1 n2 n4} governs [where]`; without braces the moment at which one is applied, of a slot or a node.
 function takeConfiguration(words: Words): Condition {
   if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: takeMoment(words, 'configuration') };
-  let text = '';
-  do text += ` ${words.take('members in braces, as {n1 n2 n4}')}`;
-  while (!text.endsWith('}'));
-  const members = text
-    .replace(/[{}]/g, ' ')
-    .trim()
-    .split(/\s+/)
-    .map((w) => new Words(w).node());
+  const members = takeMemberSets(words, 1)[0]!;
   if (!words.takeIf('governs')) unfit(words.peek(), 'governs, after the members');
   return { kind: 'governs', members, where: takeWhere(words) };
 }
@@ -184,9 +177,11 @@ function takeOpen(words: Words): Condition {
 }
 
 function takeAcknowledged(words: Words): Condition {
-  const word = words.take('how many answers, or an operation as x=4');
-  if (!/^\d+$/.test(word)) return { kind: 'acknowledged-operation', operation: word };
-  return { kind: 'acknowledged', count: Number(word) };
+  // Without a key, `del` stands for any delete.
+  const isLastWord = words.peek(1) === undefined || isJoint(words.peek(1)!);
+  const operation = isLastWord && words.takeIf('del') ? 'del' : takeOperationTextIf(words);
+  if (operation !== null) return { kind: 'acknowledged-operation', operation };
+  return { kind: 'acknowledged', count: words.count('how many answers, or an operation as x=4', 0, Number.MAX_SAFE_INTEGER) };
 }
 
 function takeMoment(words: Words, name: OccurrenceName): Occurrence {

@@ -124,7 +124,8 @@ export function holds(c: Condition, record: AnyRecord | null, world: AnyWorld, v
     case 'acknowledged':
       return world.sessions.reduce((sum, s) => sum + s.acknowledged, 0) >= c.count;
     case 'acknowledged-operation':
-      return world.sessions.some((s) => s.last !== null && printOperation(s.last.operation).split(' ')[0] === c.operation);
+      // The first words are enough: `x=4` also matches `x=4 if v2`.
+      return world.sessions.some((s) => s.last !== null && `${printOperation(s.last.operation)} `.startsWith(`${c.operation} `));
     case 'unknown-outcome':
       return world.sessions.some((s) => s.state === 'unknown' && (c.client ?? s.client) === s.client);
     case 'checkpoint':
@@ -132,7 +133,7 @@ export function holds(c: Condition, record: AnyRecord | null, world: AnyWorld, v
     case 'truncated':
       return at(world, c.where, (n) => n.node.log.floor >= c.slot);
     case 'governs':
-      return at(world, c.where, (n) => read.members(n.node).join() === c.members.join());
+      return at(world, c.where, (n) => sameNodes(read.members(n.node), c.members));
     case 'membership':
       return live(world).some((n) => n.id === c.node && read.membership(n.node) === c.is);
     case 'lease':
@@ -153,6 +154,7 @@ export function holds(c: Condition, record: AnyRecord | null, world: AnyWorld, v
 }
 
 const live = (world: AnyWorld): readonly AnyNode[] => world.nodes.filter((n) => n.status === 'up' || n.status === 'paused');
+const sameNodes = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.length === b.length && a.every((id) => b.includes(id));
 const leads = (n: AnyNode): boolean => n.node.role === 'leader';
 
 function at(world: AnyWorld, where: Where, is: (n: AnyNode) => boolean): boolean {

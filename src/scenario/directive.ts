@@ -11,7 +11,7 @@ import { EXACT, OPTION_NAMES, readOption, withOption } from './options.ts';
 import { takePattern, type Pattern } from './pattern.ts';
 import { SHOWS, type Show } from './show.ts';
 import { takeHeld, type Held } from './table.ts';
-import { ParseError, takeOperation, unfit, type Words } from './words.ts';
+import { attempt, LineSettings, ParseError, takeDistinctNodes, takeOperation, unfit, Words } from './words.ts';
 
 export type HeadName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';
@@ -52,6 +52,11 @@ export function takeDirective(words: Words, nodes: number): Directive {
   const repeated = directive.kind === 'input' && words.peek(1) === 'times' ? { ...directive, times: takeTimes(words) } : directive;
   words.end();
   return repeated;
+}
+
+export function isDirective(line: string, nodes: number): boolean {
+  const words = new Words(line, nodes);
+  return Object.hasOwn(READERS, words.peek() ?? '') && attempt('', () => takeDirective(words, nodes)).ok;
 }
 
 function takeTimes(words: Words): number {
@@ -138,7 +143,15 @@ function takeCluster(words: Words): Directive {
   if (nodes === 0) unfit(words.peek(), 'the nodes: n1 n2 n3, or how many');
   let config: Config = { ...DEFAULT_CONFIG, nodes };
   if (words.takeIf('exact')) config = { ...config, ...EXACT };
-  while (!words.done) config = withOption(config, readOption(words.take('an option'), nodes));
+  const settings = new LineSettings();
+  while (!words.done) {
+    const word = words.take('an option');
+    const option = readOption(word, nodes);
+    // Several `break=` options add up.
+    if (option.kind !== 'break')
+      settings.once(`value for ${option.kind === 'field' ? word.split('=')[0] : `sync.n${option.node}`}`, word, option);
+    config = withOption(config, option);
+  }
   const whole = checkWhole(config);
   if (!whole.ok) throw new ParseError(whole.error.replace(/\.$/, ''));
   return { kind: 'cluster', config };
@@ -181,10 +194,7 @@ const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follo
 
 // M2, M3: without a policy the change is made by the α-window.
 function takeReconfigure(words: Words): Directive {
-  const members: NodeId[] = [];
-  for (let n = words.nodeIf(); n !== null; n = words.nodeIf()) members.push(n);
-  const twice = members.find((n, i) => members.indexOf(n) !== i);
-  if (members.length === 0 || twice !== undefined) unfit(words.peek(), 'the members, each once: n1 n2 n4');
+  const members = takeDistinctNodes(words);
   if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });
   const word = words.take('alpha-window or stop-the-world');
   if (word !== 'alpha-window' && word !== 'stop-the-world') return unfit(word, 'alpha-window or stop-the-world');
@@ -266,6 +276,8 @@ function takeShow(words: Words): Directive {
   const word = words.take(`what to show: ${SHOWS.join(', ')}`);
   const show = SHOWS.find((s) => s === word) ?? unfit(word, `what to show: ${SHOWS.join(', ')}`);
   const nodes: NodeId[] = [];
+  if (!words.done && ['clients', 'events', 'checks'].includes(show))
+    unfit(words.rest(), `the end of the line: “show ${show}” takes no nodes`);
   while (!words.done) nodes.push(words.node());
   return { kind: 'show', show, nodes };
 }

@@ -3,8 +3,9 @@
 import type { Micros, NodeId } from '../base/units.ts';
 import { checkField, type Config, type FieldName } from '../sim/config.ts';
 import { FIELD_NAMES, FIELDS } from '../sim/fields.ts';
+import { readRoundTrip } from '../sim/region-fields.ts';
 import { ALL_SWITCHES, type AnySwitch } from '../sim/switches.ts';
-import { printMicros, readMicros, readPpm, ParseError, unfit } from './words.ts';
+import { LineSettings, printMicros, readMicros, readPpm, ParseError, unfit } from './words.ts';
 
 /** The short name of every field that an option can set; `nodes` follows from the nodes named. */
 export const OPTION_NAMES = Object.fromEntries(
@@ -30,7 +31,16 @@ export function readOption(word: string, nodes: number): Option {
   if (nodeSync !== null) return readNodeSync(Number(nodeSync[1]), value, nodes);
   const field = FIELD_NAMES.find((f) => f !== 'nodes' && OPTION_NAMES[f] === name);
   if (field === undefined) return unfit(name, `an option: ${ALL}=`);
+  if (field === 'roundTrips') rejectConflictingRoundTrips(value);
   return { kind: 'field', field, value: checked(field, word, readValue(field, value)) };
+}
+
+function rejectConflictingRoundTrips(list: string): void {
+  const settings = new LineSettings();
+  for (const word of list.split(',')) {
+    const trip = readRoundTrip(word);
+    if (trip !== null) settings.once(`round trip between ${[trip.a, trip.b].sort().join(' and ')}`, word, trip.micros);
+  }
 }
 
 const readSwitch = (word: string): AnySwitch =>

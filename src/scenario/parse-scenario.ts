@@ -3,7 +3,7 @@
 import { ok, refuse, type Result } from '../base/result.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
-import { takeDirective, type Directive } from './directive.ts';
+import { isDirective, takeDirective, type Directive } from './directive.ts';
 import { disksOf, whyImpossible } from './table.ts';
 import { attempt, Words } from './words.ts';
 
@@ -97,6 +97,9 @@ function readBlock(lines: readonly NumberedLine[], reading: Reading): Result<Blo
     steps.push(step.value);
     reading.steps.push(step.value);
   }
+  const skipped = lines.slice(commands.length + 1).find(([, text]) => isDirective(text, reading.nodes));
+  if (skipped !== undefined)
+    return refuse(`Line ${skipped[0]}: found a directive under “${RULE}”, where it would not run; expected an empty line before it.`);
   const expected = rule < 0 ? null : lines.slice(rule + 1).map(([, l]) => l.trimEnd());
   return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
 }

@@ -5,6 +5,7 @@ import { ok, refuse, type Result } from '../base/result.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import { legible } from '../trace/legible.ts';
 import { check, configSchema, titleSchema } from '../trace/schema.ts';
+import { findDuplicateKey } from './duplicate-key.ts';
 import { isJson } from './engine-line.ts';
 import { parseScenario, type Block, type Scenario } from './parse-scenario.ts';
 import { printCluster } from './print-directive.ts';
@@ -52,6 +53,11 @@ export function readScenarioJson(text: string): Result<Scenario> {
     const why = error instanceof Error ? legible(error.message).replaceAll('\n', ' ') : String(error);
     return refuse(`The scenario begins as JSON does, and is none: ${why}.`);
   }
+  const duplicate = findDuplicateKey(text);
+  if (duplicate !== null)
+    return refuse(
+      `Line ${duplicate.line}: found the field ${legible(JSON.stringify(duplicate.key.slice(0, 40)))} a second time; expected it once.`,
+    );
   const read = check(schema, 'The scenario', parsed);
   return read.ok ? assemble(read.value) : read;
 }
@@ -67,6 +73,9 @@ function assemble(json: ScenarioJson): Result<Scenario> {
   for (const name of ['title', 'engine', 'group', 'about'] as const)
     if (json[name] !== undefined) put(`${name} ${json[name]}`, `The ${name}`);
   json.try?.forEach((text, i) => put(`try ${text}`, `Try ${i + 1}`));
+  const { nodes, nodeSyncMicros } = json.cluster ?? DEFAULT_CONFIG;
+  if (nodeSyncMicros.slice(nodes).some((micros) => micros !== null))
+    return refuse(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
   if (json.cluster !== undefined) put(printCluster(json.cluster), 'The cluster');
   for (const [i, step] of json.steps.entries()) {
     const place = `Step ${i + 1}`;

@@ -19,7 +19,7 @@ const count = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(1)
 const STEPS = {
   input: step({ input: inputSchema, times: v.exactOptional(count(MAX_TIMES)) }, ({ input, ...times }) => ({
     kind: 'input',
-    input: withWords(input),
+    input: checkPrintable(input),
     ...times,
   })),
   holds: step({ holds: words }, (s) => ({ kind: 'holds', held: whole(s.holds, takeHeld) })),
@@ -78,8 +78,15 @@ const whole = <T>(text: string, take: (w: Words) => T): T => {
   return taken;
 };
 
-const withWords = (input: Input): Input =>
-  'flight' in input ? unfit(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is') : input;
+/** Rejects an input whose line would mean something else, such as a command with the value `4 to n2`. */
+function checkPrintable(input: Input): Input {
+  if ('flight' in input) unfit(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');
+  for (const field of Object.values(input.kind === 'command' ? input.operation : input))
+    if (typeof field === 'string' && !/^\S+$/.test(field)) unfit(JSON.stringify(field).slice(1, -1), 'one word, without spaces');
+  if (input.kind === 'command' && input.operation.op !== 'get' && (input.mode ?? 'log') !== 'log')
+    unfit(input.mode, 'a read mode only with the operation “get”');
+  return input;
+}
 
 const VERBS = [...Object.keys(STEPS), 'comment'];
 

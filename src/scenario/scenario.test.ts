@@ -53,7 +53,7 @@ describe('what is refused', () => {
     ['cluster 3\ncommand x=4 quorum', 'Line 2: found “quorum”; expected the end of the line.'],
     ['cluster 3\nexpect configuration {n1 n2', 'Line 2: found nothing; expected members in braces, as {n1 n2 n4}.'],
     ['cluster 3\nexpect configuration {n1 n2}', 'Line 2: found nothing; expected governs, after the members.'],
-    ['cluster 3\nexpect configuration {} governs', 'Line 2: found nothing; expected a node, as n3.'],
+    ['cluster 3\nexpect configuration {} governs', 'Line 2: found nothing; expected the members, each once'],
     ['cluster 3\nset lease=10ms', 'Line 2: found “lease=10ms”; expected an option that can change in a running world'],
     ['cluster 3 battery=maybe', 'Line 1: found “maybe”; expected yes or no for battery.'],
     ['cluster 3\nheal all', 'Line 2: found “all”; expected the end of the line.'],

@@ -31,7 +31,10 @@ export function showWorld(show: Exclude<Show, 'events' | 'checks'>, world: AnyWo
       return nodes.flatMap(showDisk);
     case 'flights':
       return orNone(
-        world.flights().map((f) => `${printMessage(f.message)} ${nameOf(f.from)} → ${nameOf(f.to)}, due ${printTime(f.endsAt)}`),
+        world
+          .flights()
+          .filter((f) => only.length === 0 || only.includes(f.from) || only.includes(f.to))
+          .map((f) => `${printMessage(f.message)} ${nameOf(f.from)} → ${nameOf(f.to)}, due ${printTime(f.endsAt)}`),
       );
     case 'clients':
       return orNone(world.sessions.map(showSession));

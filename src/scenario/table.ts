@@ -36,9 +36,9 @@ export function takeHeld(words: Words): Held {
   for (const part of parts) {
     const own = new Words(part);
     const word = own.take(WANTED);
-    if (word === 'promised' && promised === null) promised = own.ballot();
+    if (word === 'promised' && promised === null) promised = takePaxosBallot(own);
     else if (word === 'voted')
-      votes.push({ slot: own.slot(), ballot: own.ballot(), operation: own.takeIf('no-op') ? null : takeOperation(own) });
+      votes.push({ slot: own.slot(), ballot: takePaxosBallot(own), operation: own.takeIf('no-op') ? null : takeOperation(own) });
     else unfit(word, promised === null ? WANTED : 'one promise, then votes: voted 1 3.n1 x=4');
     own.end();
   }
@@ -46,6 +46,9 @@ export function takeHeld(words: Words): Held {
   if (twice !== undefined) unfit(`two votes in slot ${twice.slot}`, 'the latest one in each slot');
   return { node, promised, votes };
 }
+
+const takePaxosBallot = (words: Words): Ballot =>
+  words.peek()?.startsWith('t') === true ? unfit(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
 
 export function printHeld({ node, promised, votes }: Held): string {
   const voted = votes.map(

@@ -3,7 +3,7 @@
 import { refuse, ok, type Result } from '../base/result.ts';
 import { ms, YOU, type Address, type Micros, type NodeId, type Slot } from '../base/units.ts';
 import { termBallot, type Ballot } from '../paxos/ballot.ts';
-import type { Operation } from '../paxos/entry.ts';
+import { printOperation, type Operation } from '../paxos/entry.ts';
 
 /** A text does not fit; the message says what was found and what was expected. */
 export class ParseError extends Error {
@@ -21,6 +21,19 @@ export function attempt<T>(where: string, read: () => T): Result<T> {
   } catch (error) {
     if (error instanceof ParseError) return refuse(`${where}: found ${error.message}.`);
     throw error;
+  }
+}
+
+/** The settings that one line has given so far. Parsers that accept settings in any order use it, so that no word overwrites an earlier one. */
+export class LineSettings {
+  private readonly given = new Map<string, string>();
+
+  /** Returns `value`. Rejects `word` if the line already gave this setting a different value. */
+  once<T>(setting: string, word: string, value: T): T {
+    const json = JSON.stringify(value);
+    if ((this.given.get(setting) ?? json) !== json) unfit(word, `only one ${setting}`);
+    this.given.set(setting, json);
+    return value;
   }
 }
 
@@ -184,6 +197,39 @@ export function takeOperation(words: Words): Operation {
   if (put === null) return unfit(first, OPERATIONS);
   const [, key, value] = put as unknown as [string, string, string];
   return words.takeIf('if') ? { op: 'cas', key, value, expect: takeVersion(words) } : { op: 'put', key, value };
+}
+
+/**
+ * Reads an operation to look for, in its printed form. Returns null if no operation comes next.
+ * Any key and value are allowed, because a trace can contain some that `command` does not accept.
+ */
+export function takeOperationTextIf(words: Words): string | null {
+  const word = words.peek() ?? '';
+  if (/^.+(=|\?$)/.test(word) && words.peek(1) !== 'if') return words.take(OPERATIONS);
+  return /^(get|del|delete)$|=|×$/.test(word) ? printOperation(takeOperation(words)) : null;
+}
+
+/** Reads `{n1 n2 n4}`, or the two sets of a joint configuration, `{n1 n2}+{n3 n4}`. The nodes need not exist yet. */
+export function takeMemberSets(words: Words, maxSets: 1 | 2): NodeId[][] {
+  const wanted = 'members in braces, as {n1 n2 n4}';
+  const parts = [words.take(wanted)];
+  while (!parts.at(-1)!.endsWith('}')) parts.push(words.take(wanted));
+  const text = parts.join(' ');
+  const sets = text.slice(1, -1).split('}+{');
+  if (sets.length > maxSets) unfit(text, wanted);
+  return sets.map((set) => {
+    const inside = new Words(set);
+    const members = takeDistinctNodes(inside);
+    return inside.done ? members : unfit(inside.peek(), wanted);
+  });
+}
+
+/** Reads one or more nodes, none of them twice. */
+export function takeDistinctNodes(words: Words): NodeId[] {
+  const wanted = 'the members, each once: n1 n2 n4';
+  const nodes: NodeId[] = [];
+  for (let node = words.nodeIf(); node !== null; node = words.nodeIf()) nodes.push(nodes.includes(node) ? unfit(`n${node}`, wanted) : node);
+  return nodes.length > 0 ? nodes : unfit(words.peek(), wanted);
 }
 
 const readKey = (word: string): string => (/^[A-Za-z0-9_-]{1,20}$/.test(word) ? word : unfit(word, 'a key of letters and digits'));
