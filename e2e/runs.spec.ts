@@ -52,6 +52,9 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
     await page.getByRole('dialog', { name: 'Delete “Homework”?' }).getByRole('button', { name: 'Delete it', exact: true }).click();
     await expect(run('Homework')).toHaveCount(0);
     await expect(run('Lecture 5')).toHaveCount(1);
+    await lab.notice('The run was deleted').getByRole('button', { name: 'Undo' }).click();
+    await runs.getByRole('button', { name: /^Homework/ }).click();
+    await expect.poll(async () => (await lab.run()).title).toBe('Homework');
   });
 });
 

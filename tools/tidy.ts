@@ -114,6 +114,7 @@ export function wrongImports(tree: Tree): string[] {
       else if (
         PAGE.includes(LAYERS[layer]!) &&
         to.startsWith('src/worker/') &&
+        !isTest(path) &&
         !(PROTOCOLS.includes(to) && typeOnly) &&
         !ENTRIES.includes(to)
       )

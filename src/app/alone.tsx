@@ -6,6 +6,7 @@ import { play } from '../state/actions.ts';
 import { alone, opensAsProjector } from '../state/alone.ts';
 import { useChoices } from '../state/choices.ts';
 import { connectEngine } from '../state/connect.ts';
+import { startContent } from '../state/content.ts';
 import { hearProjector } from '../state/hear-projector.ts';
 import { rememberSaved, useAsking, wouldLose } from '../state/replacing.ts';
 import { dismissNotice, showNotice, STARTING_SPEED, useRunState } from '../state/run-state.ts';
@@ -29,6 +30,7 @@ const fallback: Fallback = {
 /** `lecture`: the run as a lecture left it, whose window was closed. */
 async function startEngine(lecture: string | null = null): Promise<void> {
   hearProjector();
+  await startContent();
   const begins = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
   await connectEngine(() => new EngineWorker({ name: 'synod engine' }), begins);
   if (lecture !== null) return followAddress().then(markStarted);

@@ -25,12 +25,14 @@ async function startEngine(trace: string | null = null): Promise<void> {
   watchPromise();
   hearProjector();
   // Not needed to draw the page, so not part of what is loaded first.
-  const { DEFAULT_WORLD } = await import('../scenario/worlds.ts');
+  const [{ DEFAULT_WORLD }, { startContent }] = await Promise.all([import('../scenario/worlds.ts'), import('../state/content.ts')]);
+  const contentLoaded = startContent();
   await connectEngine(makeWorker, {
     title: DEFAULT_WORLD.title,
     scenario: DEFAULT_WORLD.text,
     ...(trace === null ? {} : { trace: { name: 'The run of the lecture', text: trace, event: null } }),
   });
+  await contentLoaded;
   const elsewhere = await followAddress();
   await playOnStart(elsewhere);
   markStarted();

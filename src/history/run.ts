@@ -5,6 +5,8 @@ import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { About } from './about.ts';
 import type { PlacedBookmark } from './writing.ts';
 
+export const FIRST_BRANCH_NAME = 'First run';
+
 /** A branch of a run: the journal of its ancestors below `forkEvent`, then its own. */
 export interface RunBranch {
   readonly id: number;

@@ -12,7 +12,7 @@ import { Branches, leaves } from './branches.ts';
 import { KEEP_EVERY, Keyframes, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import type { KnownBranch } from './known.ts';
-import type { Pruned, Run, RunBranch } from './run.ts';
+import { FIRST_BRANCH_NAME, type Pruned, type Run, type RunBranch } from './run.ts';
 import type { Act, TimelineOptions } from './timeline-options.ts';
 import { Writing } from './writing.ts';
 
@@ -42,7 +42,7 @@ export class Timeline {
     this.scripted = Math.min(header.scripted ?? script.length, script.length);
     const { scripted: _, ...rest } = header;
     this.header = this.scripted === 0 ? rest : { ...rest, scripted: this.scripted };
-    this.current = this.branches.add(options.first ?? { name: 'First run' }, null, { event: 0, at: 0 }, script);
+    this.current = this.branches.add(options.first ?? { name: FIRST_BRANCH_NAME }, null, { event: 0, at: 0 }, script);
     this.keyframes.begin(this.current, this.live);
   }
 

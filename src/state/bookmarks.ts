@@ -8,6 +8,7 @@ import { attempt, seek, switchBranch } from './actions.ts';
 import { bookmarkAfter, bookmarkAt, isOnWay } from './bookmarks-on-way.ts';
 import { closeDialog, openDialog } from './choices.ts';
 import { engine } from './engine.ts';
+import { saveRunText } from './run-drafts.ts';
 import { showNotice, useRunState } from './run-state.ts';
 
 const MAX_TITLE = 120;
@@ -85,8 +86,9 @@ export async function keepBookmark(b: Bookmark, { title, text, question }: Words
     text: clean(text),
     ...(asked === null ? {} : { question: asked }),
   };
-  if (JSON.stringify(bookmark) === JSON.stringify(bookmarkOf(b))) return;
-  await attempt('The bookmark stays as it was', () => engine.request('put-bookmark', { bookmark }));
+  const { run } = useRunState.getState();
+  if (run === null || JSON.stringify(bookmark) === JSON.stringify(bookmarkOf(b))) return;
+  await attempt('The bookmark stays as it was', () => saveRunText(run, bookmark));
 }
 
 /** Without what is empty; null where nothing is asked. */
@@ -101,7 +103,7 @@ export async function removeBookmark({ branch, event }: Place): Promise<void> {
   if (gone === null) return;
   const bookmark = bookmarkOf(gone);
   showNotice({
-    id: 'bookmark',
+    id: `bookmark:${branch}:${event}`,
     tone: 'info',
     title: 'The bookmark was removed',
     text: `“${gone.title}”, at event ${event.toLocaleString('en')}.`,
@@ -112,11 +114,11 @@ export async function removeBookmark({ branch, event }: Place): Promise<void> {
   });
 }
 
-/** What is written about the run; an empty title leaves the old one. */
-export async function keepAbout(run: RunFrame, title: string, author: string, notes: string): Promise<void> {
+/** Resolves to whether the fields are stored. An empty title keeps the old title. */
+export async function keepAbout(run: RunFrame, title: string, author: string, notes: string): Promise<boolean> {
   const words = { title: clean(title).trim() || run.title, author: clean(author).trim(), notes: clean(notes) };
-  if (words.title === run.title && words.author === run.author && words.notes === run.notes) return;
-  await attempt('What is written about the run stays as it was', () => engine.request('about', words));
+  if (words.title === run.title && words.author === run.author && words.notes === run.notes) return true;
+  return (await attempt('The notes were not saved', () => saveRunText(run, words))) !== null;
 }
 
 const line = (text: string): string => clean(text.replaceAll(/\s+/g, ' ')).trim();

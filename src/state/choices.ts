@@ -1,12 +1,12 @@
 // What the person chose: selection, what is pointed at, panels, theme. What should outlive the page is kept on this device, and checked
 // when it is read again: a stored value that does not fit is left out, never trusted.
 import { create } from 'zustand';
-import { persist } from 'zustand/middleware';
 import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, NodeId, Slot } from '../base/units.ts';
 import type { EventFilter } from '../worker/protocol.ts';
 import { opensAsProjector, opensEmbedded } from './alone.ts';
-import { checkKept, keptOf, keptStorage, type Kept } from './kept.ts';
+import type { Item } from './content-items.ts';
+import { readPreferences, savePreferences, type Kept } from './kept.ts';
 
 /** One thing selected, in all views. It survives stepping: it is named by identity, not by place. */
 export type Selection =
@@ -53,6 +53,11 @@ export interface Lit {
 }
 
 export interface Choices extends Kept {
+  /** These four fields are user content. content.ts loads them and saves their changes. */
+  lessons: Record<string, Item<'progress'>>;
+  lessonRuns: Record<string, Item<'position'>>;
+  recalled: Record<string, Item<'recall'>>;
+  practised: Record<string, Item<'practice'>>;
   selection: Selection | null;
   /** The command (`c1#7`) whose way is lit in all views, or ''. */
   hoverCommand: string;
@@ -104,52 +109,47 @@ export interface Choices extends Kept {
 }
 
 export const useChoices = create<Choices>()(
-  persist(
-    immer((): Choices => ({
-      selection: null,
-      hoverCommand: '',
-      hoverFlight: null,
-      drawer: null,
-      theme: 'system',
-      presenter: false,
-      eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
-      logFirst: null,
-      closed: [],
-      beside: 'log',
-      diagram: { heartbeats: false, clients: false },
-      layout: {},
-      hints: true,
-      letterKeys: true,
-      warned: false,
-      playOnStart: true,
-      lessons: {},
-      lessonRuns: {},
-      recalled: {},
-      knowsStart: false,
-      practised: {},
-      phoneTab: 'lesson',
-      phoneView: 'stage',
-      diagramScale: null,
-      embed: opensEmbedded,
-      lecture: opensAsProjector ? 'projector' : 'off',
-      dialog: null,
-      hiddenSheet: '',
-      link: '',
-      rules: [],
-      whatIf: '',
-      lesson: '',
-      lessonAt: null,
-      lit: null,
-      told: false,
-    })),
-    {
-      name: 'synod.choices',
-      storage: keptStorage(),
-      partialize: keptOf,
-      merge: (found, now) => ({ ...now, ...checkKept(found) }),
-    },
-  ),
+  immer((): Choices => ({
+    selection: null,
+    hoverCommand: '',
+    hoverFlight: null,
+    drawer: null,
+    theme: 'system',
+    presenter: false,
+    eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
+    logFirst: null,
+    closed: [],
+    beside: 'log',
+    diagram: { heartbeats: false, clients: false },
+    layout: {},
+    hints: true,
+    letterKeys: true,
+    warned: false,
+    playOnStart: true,
+    lessons: {},
+    lessonRuns: {},
+    recalled: {},
+    knowsStart: false,
+    practised: {},
+    phoneTab: 'lesson',
+    phoneView: 'stage',
+    diagramScale: null,
+    embed: opensEmbedded,
+    lecture: opensAsProjector ? 'projector' : 'off',
+    dialog: null,
+    hiddenSheet: '',
+    link: '',
+    rules: [],
+    whatIf: '',
+    lesson: '',
+    lessonAt: null,
+    lit: null,
+    told: false,
+    writing: '',
+    ...readPreferences(),
+  })),
 );
+useChoices.subscribe(savePreferences);
 
 /** Opens the drawer, or closes it where it is open. */
 export function toggleDrawer(drawer: Drawer): void {

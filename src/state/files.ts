@@ -5,9 +5,12 @@ import { looksLikeLesson } from '../scenario/looks-like.ts';
 import type { Config } from '../sim/config.ts';
 import { engine, EngineLost } from './engine.ts';
 import { leaveLesson, useChoices } from './choices.ts';
+import { download } from './download.ts';
 import { bringLesson } from './own-lessons.ts';
 import { askToReplace, rememberSaved } from './replacing.ts';
 import { dismissNotice, showNotice, useRunState } from './run-state.ts';
+
+export { download, downloadFile } from './download.ts';
 
 /** Whether the run was opened; otherwise the sentence that says why not, for the place where it was asked for. */
 export type Opened = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -49,7 +52,7 @@ function forgetOldRun(): void {
     c.dialog = null;
   });
   useRunState.setState((said) => ({
-    notices: said.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure'].includes(n.id)),
+    notices: said.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure', 'bookmark'].includes(n.id.split(':')[0]!)),
   }));
 }
 
@@ -103,8 +106,13 @@ export async function openConfig(title: string, config: Config, at: Micros = 0):
 
 type Brought = File | { readonly name: string; readonly text: string };
 
-/** A saved run: re-executed and compared with its digests. Where it can be followed only in part, a notice says how far. Or a scenario, a lesson, or the log of another program. */
+/** A saved run: re-executed and compared with its digests. Where it can be followed only in part, a notice says how far. Or a scenario, a lesson, a backup, or the log of another program. */
 export async function openTraceFile(file: Brought): Promise<Opened> {
+  // A link never restores a backup: following one must not change stored answers or preferences. An unreadable file is reported below.
+  if (file instanceof Blob && (await import('./backup-file.ts').then(({ isBackup }) => isBackup(file)).catch(() => false))) {
+    const error = await (await import('./backup.ts')).restoreBackup(file, file.name);
+    return error === null ? { ok: true } : { ok: false, error };
+  }
   if (file instanceof Blob && file.size > MAX_FILE_BYTES) {
     const error = `${file.name} has ${Math.round(file.size / 1024 / 1024)} MB; expected a trace of at most ${MAX_FILE_BYTES / 1024 / 1024} MB.`;
     showNotice({ id: 'open', tone: 'error', title: `${file.name} was not opened`, text: error });
@@ -165,21 +173,4 @@ export async function save(): Promise<void> {
     const text = error instanceof Error ? error.message : String(error);
     showNotice({ id: 'saved', tone: 'error', title: 'The run was not saved', text });
   }
-}
-
-/** Gives the person a file. */
-export function download(name: string, text: string, type = 'application/json'): void {
-  downloadFile(name, new Blob([text], { type }));
-}
-
-export function downloadFile(name: string, file: Blob): void {
-  const url = URL.createObjectURL(file);
-  const link = document.createElement('a');
-  link.href = url;
-  link.download = name;
-  document.body.append(link);
-  link.click();
-  link.remove();
-  // The browser has begun to read the blob by then; a URL revoked at once cancels the download in some.
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }

@@ -1,20 +1,9 @@
-// Access to stored runs without the engine, and the ways out when the engine cannot open a run.
-import type { FromRescue, RescueRequest } from '../worker/rescue-protocol.ts';
+// Recovery actions for when the engine cannot open a run.
 import { engine } from './engine.ts';
 import { download } from './files.ts';
 import { showNotice, useRunState } from './run-state.ts';
-import { makeRescueWorker } from './side-workers.ts';
-import { home, startFrom } from './tab.ts';
-
-export function askRunStorage<R extends RescueRequest>(request: R): Promise<FromRescue<R['type']>> {
-  const worker = makeRescueWorker();
-  if (worker === null) return Promise.resolve({ error: 'A stand-alone page does not store runs.' });
-  return new Promise<FromRescue<R['type']>>((resolve) => {
-    worker.onmessage = ({ data }) => resolve(data as FromRescue<R['type']>);
-    worker.onerror = (event) => resolve({ error: event.message || 'The code that reads stored runs could not be loaded.' });
-    worker.postMessage({ ...request, home: home() });
-  }).finally(() => worker.terminate());
-}
+import { askRunStorage } from './run-storage.ts';
+import { startFrom } from './tab.ts';
 
 export async function saveStored(): Promise<void> {
   const answer = await askRunStorage({ type: 'trace', run: startFrom(useRunState.getState().run, null).wanted ?? null });

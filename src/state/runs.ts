@@ -5,7 +5,7 @@ import { attempt } from './actions.ts';
 import { engine } from './engine.ts';
 import { download, openKept } from './files.ts';
 import { askOthers } from './others.ts';
-import { askRunStorage } from './rescue.ts';
+import { askRunStorage } from './run-storage.ts';
 import { showNotice } from './run-state.ts';
 
 interface Runs {

@@ -5,7 +5,7 @@ import type { Lesson } from '../../lessons/lesson.ts';
 import { plainText } from '../../lessons/markup.ts';
 import { writeAnswers } from '../../state/answers.ts';
 import { download } from '../../state/files.ts';
-import type { LessonProgress } from '../../state/kept.ts';
+import type { LessonProgress } from '../../state/content-items.ts';
 import { Button } from '../kit/Button.tsx';
 import { TextField } from '../kit/Field.tsx';
 import './homework.css';

@@ -6,7 +6,7 @@ import { assignmentIn, type Assignment } from '../../scenario/assignment.ts';
 import { showSheet, useAssigned } from '../../state/assigned.ts';
 import { handIn } from '../../state/assigning.ts';
 import { isOnWay } from '../../state/bookmarks-on-way.ts';
-import { goToBookmark, keepAbout } from '../../state/bookmarks.ts';
+import { goToBookmark } from '../../state/bookmarks.ts';
 import { useGrading } from '../../state/grading.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { BookmarkFrame, RunFrame } from '../../worker/protocol.ts';
@@ -14,7 +14,7 @@ import { Button, IconButton } from '../kit/Button.tsx';
 import { TextArea, TextField } from '../kit/Field.tsx';
 import { Status } from '../kit/Status.tsx';
 import { focusIfFree } from '../lesson/focus.ts';
-import { useTyped } from '../notes/use-typed.ts';
+import { useAbout } from '../notes/use-about.ts';
 import { GoalLights } from './GoalLights.tsx';
 import { HandInBar } from './HandInBar.tsx';
 import './homework.css';
@@ -65,22 +65,15 @@ interface SheetProps {
 }
 
 function Sheet({ run, bookmark, assignment }: SheetProps) {
-  // Only what was typed here: the same words stand in “This run” as well.
-  const [typed, setTyped] = useState<{ readonly author?: string; readonly notes?: string }>({});
+  const { values, change, commit } = useAbout(run);
   const [refusal, setRefusal] = useState('');
   const graded = useGrading((g) => g.open?.run === run.id);
-  const { author = run.author, notes = run.notes } = typed;
-  const { session } = run;
+  const { author, notes } = values;
   const readOnly = run.readOnly || graded;
   const astray = !isOnWay(run, bookmark);
-  const keep = async (t: typeof typed): Promise<void> => {
-    const now = useRunState.getState().run;
-    if (now !== null && now.session === session && !readOnly) await keepAbout(now, now.title, t.author ?? now.author, t.notes ?? now.notes);
-  };
-  const keepNow = useTyped(typed, (t) => void keep(t));
   const give = async (): Promise<void> => {
     if (author.trim() === '') return setRefusal('Write your name first: the file bears it.');
-    await keep(typed);
+    await commit();
     await handIn(bookmark, author);
   };
   return (
@@ -106,8 +99,8 @@ function Sheet({ run, bookmark, assignment }: SheetProps) {
           dir="auto"
           readOnly={readOnly}
           value={notes}
-          onBlur={keepNow}
-          onChange={(e) => setTyped({ ...typed, notes: e.target.value })}
+          onBlur={commit}
+          onChange={(e) => change({ notes: e.target.value })}
         />
       </div>
       {!graded && (
@@ -118,10 +111,10 @@ function Sheet({ run, bookmark, assignment }: SheetProps) {
             readOnly={readOnly}
             value={author}
             refusal={refusal}
-            onBlur={keepNow}
+            onBlur={commit}
             onChange={(e) => {
               setRefusal('');
-              setTyped({ ...typed, author: e.target.value });
+              change({ author: e.target.value });
             }}
           />
           <Button

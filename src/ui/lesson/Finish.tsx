@@ -4,7 +4,7 @@ import { ArrowRight, Award } from 'lucide-react';
 import { LESSONS } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { leaveLesson, toggleDrawer, useChoices } from '../../state/choices.ts';
-import type { LessonProgress } from '../../state/kept.ts';
+import type { LessonProgress } from '../../state/content-items.ts';
 import { HandInAnswers } from '../homework/HandInAnswers.tsx';
 import { Button } from '../kit/Button.tsx';
 import { Status } from '../kit/Status.tsx';

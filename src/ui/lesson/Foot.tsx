@@ -32,7 +32,7 @@ export function Foot({ lesson }: { readonly lesson: Lesson }) {
   const back = (
     <Button
       icon={CornerUpLeft}
-      tooltip={acted ? 'The lesson’s run once more, up to this stop; what you did since is given up' : 'To the moment of this stop'}
+      tooltip={acted ? 'Replays the lesson up to this stop. The run with your actions stays in My runs.' : 'To the moment of this stop'}
       onClick={() => void backToStop(lesson)}
     >
       Back to the stop

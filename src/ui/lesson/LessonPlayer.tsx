@@ -27,6 +27,8 @@ export function LessonPlayer() {
   const id = useChoices((c) => c.lesson);
   // One’s own may be written while it is shown.
   useOwnLessons((own) => own.lessons.find((l) => l.id === id)?.text);
+  const loaded = useOwnLessons((own) => own.loaded);
+  if (!loaded) return null;
   const lesson = lessonNamed(id);
   return lesson === null ? <Gone /> : <Player lesson={lesson} />;
 }

@@ -5,9 +5,9 @@ import { CircleCheck, Cpu, FolderOpen, PencilLine, Play, Printer, RotateCcw, Tra
 import { joinWords, plural } from '../../base/words.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { answersTo, LESSON_PARTS, LESSONS, minutesOf, QUESTIONS } from '../../lessons/index.ts';
-import { leaveLesson, openDialog, useChoices } from '../../state/choices.ts';
-import { isOwn, keepOwnLesson, ownLesson, removeOwnLesson, useOwnLessons } from '../../state/own-lessons.ts';
-import { showNotice } from '../../state/run-state.ts';
+import { openDialog, useChoices } from '../../state/choices.ts';
+import { deleteOwnLesson } from '../../state/lesson-edits.ts';
+import { isOwn, useOwnLessons } from '../../state/own-lessons.ts';
 import { Button } from '../kit/Button.tsx';
 import { Segmented } from '../kit/Choose.tsx';
 import { chooseFile } from '../shell/OpenFile.tsx';
@@ -132,6 +132,7 @@ function Unreadable({ id }: { readonly id: string }) {
   return (
     <li className="lesson-card">
       <h4>A text with mistakes</h4>
+      <CopyLabel id={id} />
       <OwnActs id={id} />
     </li>
   );
@@ -142,23 +143,21 @@ function OwnActs({ id }: { readonly id: string }) {
   return (
     <>
       <Button size="sm" icon={PencilLine} aria-label={`Write on: ${title}`} onClick={() => openWriting(id)} />
-      <Button size="sm" icon={Trash2} aria-label={`Delete: ${title}`} onClick={() => deleteOwn(id, title)} />
+      <Button size="sm" icon={Trash2} aria-label={`Delete: ${title}`} onClick={() => deleteOwnLesson(id, title)} />
     </>
   );
 }
 
-function deleteOwn(id: string, title: string): void {
-  const own = ownLesson(id);
-  if (own === undefined) return;
-  if (useChoices.getState().lesson === id) leaveLesson();
-  removeOwnLesson(id);
-  showNotice({
-    id: 'lesson',
-    tone: 'info',
-    title: 'The lesson was deleted',
-    text: `“${title}”.`,
-    action: { label: 'Put it back', run: () => void keepOwnLesson(own.name, own.text) },
-  });
+const COPY_LABELS = {
+  conflict: 'Second version, from editing in two tabs',
+  backup: 'Second version, from a backup',
+  file: 'Second version, from a file or link',
+} as const;
+
+/** Tells two versions of one lesson apart. */
+function CopyLabel({ id }: { readonly id: string }) {
+  const copy = useOwnLessons((own) => own.lessons.find((lesson) => lesson.id === id)?.copy);
+  return copy === undefined ? null : <p className="lesson-facts">{COPY_LABELS[copy]}</p>;
 }
 
 function LessonCard({ lesson }: { readonly lesson: Lesson }) {
@@ -176,6 +175,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
           <Blocks key={i} of={block} />
         ))}
       </div>
+      <CopyLabel id={lesson.id} />
       <BuildsOn lesson={lesson} />
       {begun && (
         <div className="lesson-bar" aria-hidden>
@@ -184,7 +184,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
       )}
       <div className="lesson-card-acts">
         <p className="lesson-facts">
-          about {minutesOf(lesson)} minutes · {open ? 'open now, ' : ''}
+          about {plural(minutesOf(lesson), 'minute')} · {open ? 'open now, ' : ''}
           {sayProgress(lesson, progress)}
         </p>
         {begun && (

@@ -5,7 +5,8 @@ import { withEngineField } from '../../lessons/engine-field.ts';
 import { minutesOf } from '../../lessons/index.ts';
 import type { Mistake, ReadLesson } from '../../lessons/parse-lesson.ts';
 import { closeDrawer, useChoices } from '../../state/choices.ts';
-import { ownLesson, useOwnLessons } from '../../state/own-lessons.ts';
+import { editOwnLesson } from '../../state/lesson-edits.ts';
+import { useOwnLessons, type OwnLesson } from '../../state/own-lessons.ts';
 import { copyLessonLink } from '../../state/share.ts';
 import { plural } from '../../base/words.ts';
 import { Button } from '../kit/Button.tsx';
@@ -17,12 +18,15 @@ import { chooseFile } from '../shell/OpenFile.tsx';
 import { LinedText } from './LinedText.tsx';
 import { readOwn } from '../../state/read-own.ts';
 import { useLesson } from './player.ts';
-import { beginWriting, HOW_TO_WRITE, isOpening, isShown, keepText, saveLesson, showStop, stopAt } from './writing.ts';
+import { beginWriting, HOW_TO_WRITE, isOpening, isShown, nameOf, saveLesson, showStop, stopAt } from './writing.ts';
 import './writing.css';
 
 export function WritingDrawer() {
-  const id = useOwnLessons((own) => own.writing);
-  return ownLesson(id) === undefined ? <NothingYet /> : <Writing key={id} id={id} />;
+  const id = useChoices((c) => c.writing);
+  const { lessons, loaded } = useOwnLessons();
+  const stored = lessons.find((lesson) => lesson.id === id);
+  if (!loaded) return null;
+  return stored === undefined ? <NothingYet /> : <Writing key={id} stored={stored} />;
 }
 
 function NothingYet() {
@@ -51,12 +55,24 @@ function lineShown(id: string): number {
 /** After the last key, or once the cursor has stayed in another stop. */
 const SHOW_AFTER_MILLIS = 700;
 
-function Writing({ id }: { readonly id: string }) {
-  const [text, setText] = useState(() => ownLesson(id)!.text);
+/** Text that is not saved yet, with the stored version from which the user started typing. */
+interface Draft {
+  readonly base: OwnLesson;
+  readonly text: string;
+}
+
+function Writing({ stored }: { readonly stored: OwnLesson }) {
+  const { id } = stored;
+  const [draft, setDraft] = useState<Draft | null>(null);
   const [line, setLine] = useState(() => lineShown(id));
-  const keepNow = useTyped(text, (typed) => keepText(id, typed));
-  // What the page keeps may be a little older than what is typed.
-  useOwnLessons((own) => own.lessons.find((l) => l.id === id)?.text);
+  // Without a draft, the editor follows the stored text, which a dropped file or another tab may change.
+  const { text } = draft ?? stored;
+  const setText = (typed: string): void => setDraft((before) => ({ base: before?.base ?? stored, text: typed }));
+  const keepNow = useTyped(draft, (unsaved) => {
+    if (unsaved === null) return;
+    editOwnLesson(unsaved.base, nameOf(unsaved.text), unsaved.text);
+    setDraft(null);
+  });
   const read = readOwn(id)!;
   const stop = stopAt(read, line);
   const ran = useLivePreview(id, read, stop);

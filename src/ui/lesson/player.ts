@@ -5,15 +5,19 @@
 // The way is judged from where it began, not from where the run stands: skipped, stopped and gone on with, or asked for twice, it ends at the
 // same moment. The student may act at any stop. Then the run is no longer the lesson's, and is begun anew from the lesson's own text.
 import { create } from 'zustand';
+import { FIRST_BRANCH_NAME } from '../../history/run.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { LESSONS } from '../../lessons/index.ts';
 import { attempt, openStanding, seek, setSpeed, type Opened } from '../../state/actions.ts';
 import { readOnPhone, useChoices } from '../../state/choices.ts';
 import { engine } from '../../state/engine.ts';
-import type { LessonAt, LessonProgress, Place } from '../../state/kept.ts';
+import type { LessonProgress } from '../../state/content-items.ts';
+import type { LessonAt, Place } from '../../state/kept.ts';
 import { openKept } from '../../state/files.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { useOwnLessons } from '../../state/own-lessons.ts';
+import { showNotice, useRunState } from '../../state/run-state.ts';
 import { readOwn, scenarioOf } from '../../state/read-own.ts';
+import type { RunFrame } from '../../worker/protocol.ts';
 import { askForFocus } from './focus.ts';
 import { NOTHING_YET, withAnswer, withStop } from './progress.ts';
 
@@ -34,6 +38,11 @@ useLesson.subscribe(({ stop, phase, place, left }) => {
     if (c.lesson !== '' && phase !== 'opening' && place !== null && run?.session === place.session)
       c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
   });
+});
+
+// This module may load before the user's lessons and progress do.
+useOwnLessons.subscribe((now, before) => {
+  if (now.loaded && !before.loaded && useChoices.getState().lesson !== '') useLesson.setState(asItWasLeft());
 });
 
 function asItWasLeft(): LessonState {
@@ -91,14 +100,22 @@ export async function tryStop(lesson: Lesson, stop: number): Promise<Opened> {
   return opened;
 }
 
-/** The lesson’s run, executed up to a stop. What was done in the one before is given up, as the button says; any other run is asked about. */
+/** The lesson’s run, executed up to a stop. It replaces the lesson’s previous run, unless the user has changed that run. */
 async function makeRun(lesson: Lesson, stop: number): Promise<Opened> {
   const { run } = useRunState.getState();
   const own = useChoices.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
+  const disposable = own && !hasUserChanges(run);
   const opened = await openStanding(lesson.title, scenarioOf(lesson, stop), { ask: !own, forLesson: true });
   // Otherwise each stop would leave a run in the list.
-  if (opened.ok && own) engine.request('remove-run', { run: run.id }).catch(() => undefined);
+  if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
   return opened;
+}
+
+function hasUserChanges({ author, notes, bookmarks, branches }: RunFrame): boolean {
+  const { place, left } = useLesson.getState();
+  const expected = left ?? place;
+  const hasOwnBranch = branches.length > 1 || branches[0]?.name !== FIRST_BRANCH_NAME;
+  return expected === null || isOther(expected) || author !== '' || notes !== '' || bookmarks.length > 0 || hasOwnBranch;
 }
 
 function showLesson(lesson: Lesson): void {
@@ -116,7 +133,7 @@ export async function comeBack(lesson: Lesson): Promise<void> {
   const kept = useChoices.getState().lessonRuns[lesson.id];
   const runs = kept === undefined ? [] : await engine.request('runs').catch(() => []);
   if (kept === undefined || !runs.some((r) => r.id === kept.run) || !(await openKept(kept.run, lesson.title, { forLesson: true })).ok)
-    return void (await openStop(lesson, progressOf(lesson.id).stop));
+    return void (await openStop(lesson, Math.min(progressOf(lesson.id).stop, lesson.stops.length - 1)));
   way.number++;
   way.speed ||= useRunState.getState().speed;
   showLesson(lesson);
@@ -224,7 +241,16 @@ function finish(lesson: Lesson): void {
 
 /** From the first stop, with no answers. */
 export async function takeAgain(lesson: Lesson): Promise<void> {
-  if (await openStop(lesson, 0)) keep(lesson, NOTHING_YET);
+  if (!(await openStop(lesson, 0))) return;
+  const before = progressOf(lesson.id);
+  keep(lesson, NOTHING_YET);
+  if (Object.keys(before.answers).length === 0 && !before.done) return;
+  const undo = (): void => {
+    keep(lesson, { ...before, answers: { ...progressOf(lesson.id).answers, ...before.answers } });
+    if (useChoices.getState().lesson === lesson.id) void openStop(lesson, Math.min(before.stop, lesson.stops.length - 1));
+  };
+  const text = `“${lesson.title}” starts from the beginning.`;
+  showNotice({ id: `answers:${lesson.id}`, tone: 'info', title: 'Your answers were cleared', text, action: { label: 'Undo', run: undo } });
 }
 
 function arrive(lesson: Lesson, stop: number, place: Place | null, scenario = scenarioOf(lesson, stop)): void {

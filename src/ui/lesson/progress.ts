@@ -1,6 +1,6 @@
 // How far one is in a lesson, and what was said: plain data from the lesson and the answers kept on this device. Nothing here plays anything.
 import type { Lesson, Option, Question } from '../../lessons/lesson.ts';
-import type { LessonProgress } from '../../state/kept.ts';
+import type { LessonProgress } from '../../state/content-items.ts';
 
 export const NOTHING_YET: LessonProgress = { stop: 0, answers: {}, done: false };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { courseLesson, LESSONS } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import type { LessonProgress, Recalled } from '../../state/kept.ts';
+import type { LessonProgress, Recalled } from '../../state/content-items.ts';
 import { dueCards, missedCards, withRecalled, type Card } from './recall.ts';
 
 const MOST = 2;

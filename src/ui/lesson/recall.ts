@@ -1,7 +1,7 @@
 // Which questions about earlier lessons are asked next: what was missed, what has not been asked, then what was right long ago. Plain data.
 import type { Lesson, Question } from '../../lessons/lesson.ts';
 import { recallOrder } from '../../lessons/order.ts';
-import type { LessonProgress, Recalled } from '../../state/kept.ts';
+import type { LessonProgress, Recalled } from '../../state/content-items.ts';
 import { NOTHING_YET, score } from './progress.ts';
 
 export interface Card {

@@ -8,7 +8,8 @@ import { idOf } from '../../lessons/lesson-lines.ts';
 import { parseLesson, type Mistake, type ReadLesson } from '../../lessons/parse-lesson.ts';
 import { useChoices } from '../../state/choices.ts';
 import { download } from '../../state/files.ts';
-import { changeOwnLesson, keepOwnLesson, ownLesson, useOwnLessons } from '../../state/own-lessons.ts';
+import { addOwnLesson, UNTITLED } from '../../state/lesson-edits.ts';
+import { ownLesson, useOwnLessons } from '../../state/own-lessons.ts';
 import { dismissNotice } from '../../state/run-state.ts';
 import { readOwn } from '../../state/read-own.ts';
 import { scenarioShown, tryStop, useLesson } from './player.ts';
@@ -18,16 +19,9 @@ export { doc as HOW_TO_WRITE };
 /** The lesson that the document explains. */
 export const EXAMPLE = withEngineField(exampleIn(doc));
 
-/** Puts the text into the field. Returns its id. */
-export function writeLessonText(text: string): string {
-  const id = keepOwnLesson(nameOf(text), text);
-  openWriting(id);
-  return id;
-}
-
 export function openWriting(id: string): void {
-  useOwnLessons.setState({ writing: id });
   useChoices.setState((c) => {
+    c.writing = id;
     c.drawer = 'writing';
   });
 }
@@ -37,16 +31,15 @@ export function beginWriting(): string {
   const names = new Set(useOwnLessons.getState().lessons.map((l) => l.name));
   let n = 1;
   while (names.has(idOf(titled(n)))) n++;
-  return writeLessonText(EXAMPLE.replace(/^# .*/, `# ${titled(n)}`));
+  const text = EXAMPLE.replace(/^# .*/, `# ${titled(n)}`);
+  const id = addOwnLesson({ name: nameOf(text), text });
+  openWriting(id);
+  return id;
 }
 
 const titled = (n: number): string => (n === 1 ? 'My lesson' : `My lesson ${n}`);
 
-export const nameOf = (text: string): string => parseLesson(text).lesson?.id ?? 'without-a-title';
-
-export function keepText(id: string, text: string): void {
-  if (ownLesson(id)?.text !== text) changeOwnLesson(id, nameOf(text), text);
-}
+export const nameOf = (text: string): string => parseLesson(text).lesson?.id ?? UNTITLED;
 
 export function saveLesson(id: string): void {
   const own = ownLesson(id);

@@ -1,10 +1,9 @@
 // What is written about the run: its title, who made it, notes; and its bookmarks. All of it is kept with the run and saved with it.
 import { formatTime } from '../../base/units.ts';
 import { plural } from '../../base/words.ts';
-import { useState } from 'react';
 import { Bookmark, BookmarkPlus, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { bookmarkAfter, bookmarksElsewhere, bookmarksOnWay } from '../../state/bookmarks-on-way.ts';
-import { bookmarkHere, edit, goToBookmark, keepAbout, removeBookmark, walkBookmarks } from '../../state/bookmarks.ts';
+import { bookmarkHere, edit, goToBookmark, removeBookmark, walkBookmarks } from '../../state/bookmarks.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { BookmarkFrame, RunFrame } from '../../worker/protocol.ts';
 import { Button, IconButton } from '../kit/Button.tsx';
@@ -14,7 +13,7 @@ import { Section } from '../kit/Panel.tsx';
 import { formatCount } from '../kit/format.ts';
 import { MoveToToday } from '../runs/MoveToToday.tsx';
 import { uncoverStage } from '../shell/layout-mode.ts';
-import { useTyped } from './use-typed.ts';
+import { useAbout, type AboutFields } from './use-about.ts';
 import './notes.css';
 
 export function NotesDrawer() {
@@ -36,22 +35,13 @@ export function NotesDrawer() {
 }
 
 function About({ run }: { readonly run: RunFrame }) {
-  // Only what was typed here: an assignment’s sheet has the same words.
-  const [typed, setTyped] = useState<Partial<Pick<RunFrame, 'title' | 'author' | 'notes'>>>({});
-  const { session, readOnly } = run;
-  const keepNow = useTyped(typed, (t) => {
-    const now = useRunState.getState().run;
-    if (now !== null && now.session === session && !readOnly)
-      void keepAbout(now, t.title ?? now.title, t.author ?? now.author, t.notes ?? now.notes);
-  });
-  const field = (name: keyof typeof typed) => ({
-    value: typed[name] ?? run[name],
+  const { values, change, commit } = useAbout(run);
+  const { readOnly } = run;
+  const field = (name: keyof AboutFields) => ({
+    value: values[name],
     readOnly,
-    onBlur: keepNow,
-    onChange: (e: { readonly currentTarget: { readonly value: string } }) => {
-      const { value } = e.currentTarget;
-      setTyped((t) => ({ ...t, [name]: value }));
-    },
+    onBlur: commit,
+    onChange: (e: { readonly currentTarget: { readonly value: string } }) => change({ [name]: e.currentTarget.value }),
   });
   return (
     <Section

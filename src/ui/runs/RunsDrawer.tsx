@@ -1,6 +1,7 @@
 // My runs: all that this browser keeps, the one used last first. A press opens one; the one before stays in the list.
 import { useEffect, useState } from 'react';
-import { FolderClock, FolderOpen, Globe } from 'lucide-react';
+import { Archive, ArchiveRestore, FolderClock, FolderOpen, Globe } from 'lucide-react';
+import { backUpEverything, useBackup } from '../../state/backup.ts';
 import { useChoices } from '../../state/choices.ts';
 import { sayPromise, usePromise } from '../../state/promise.ts';
 import { lookAtRuns, useRuns } from '../../state/runs.ts';
@@ -23,14 +24,14 @@ export function RunsDrawer() {
   const open = useRunState((s) => s.run);
   const ready = useRunState((s) => s.engine === 'ready');
   const promised = usePromise((p) => p.promised);
+  const busy = useBackup((b) => b.busy);
   const [search, setSearch] = useState('');
   const [deleting, setDeleting] = useState<KeptRun | null>(null);
   useEffect(() => {
-    if (ready) void lookAtRuns();
-  }, [ready, open?.id, open?.title]);
-  if (kept === null) return null;
+    if (ready && !busy) void lookAtRuns();
+  }, [ready, busy, open?.id, open?.title]);
   // What is known of the open one is newer than the list.
-  const runs = kept.map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
+  const runs = (kept ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
   const found = findRuns(runs, search);
   return (
     <div className="runs">
@@ -43,6 +44,19 @@ export function RunsDrawer() {
           From a file
         </Button>
       </div>
+      <div className="runs-head">
+        <Button
+          icon={Archive}
+          aria-disabled={busy || undefined}
+          tooltip="Save all runs, lessons and answers as one file"
+          onClick={() => void (busy || backUpEverything())}
+        >
+          Back up everything
+        </Button>
+        <Button icon={ArchiveRestore} tooltip="Add the contents of a backup file. Nothing is overwritten." onClick={chooseFile}>
+          Restore
+        </Button>
+      </div>
       {runs.length > FEW && (
         <TextField
           label="Search my runs"
@@ -52,14 +66,14 @@ export function RunsDrawer() {
           onChange={(e) => setSearch(e.target.value)}
         />
       )}
-      {found.length === 0 && <Nothing searched={runs.length > 0} onAll={() => setSearch('')} />}
+      {kept !== null && found.length === 0 && <Nothing searched={runs.length > 0} onAll={() => setSearch('')} />}
       <ul className="runs-list" aria-label="My runs">
         {found.map((run) => (
           <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
         ))}
       </ul>
       {runs.length > 0 && (
-        <p className="runs-intro">{sayPromise(promised)} Of the runs that you only watched, the oldest are deleted as new ones come.</p>
+        <p className="runs-intro">{sayPromise(promised)} Synod removes only older runs of built-in worlds that you did not change.</p>
       )}
       {deleting !== null && <DeleteDialog run={deleting} onDone={() => setDeleting(null)} />}
     </div>

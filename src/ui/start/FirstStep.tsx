@@ -3,7 +3,7 @@ import { GraduationCap, X } from 'lucide-react';
 import { alone } from '../../state/alone.ts';
 import { useGuide } from '../../state/assigned.ts';
 import { useChoices } from '../../state/choices.ts';
-import { bringLesson } from '../../state/own-lessons.ts';
+import { bringLesson, useOwnLessons } from '../../state/own-lessons.ts';
 import { Button, IconButton } from '../kit/Button.tsx';
 import './start.css';
 
@@ -14,7 +14,8 @@ export function FirstStep() {
   const wanted = useChoices((c) => !c.knowsStart && c.lesson === '' && Object.keys(c.lessons).length === 0);
   // A page with a run in it, and an assignment, say by themselves what to do.
   const guided = useGuide() !== null || alone !== null;
-  if (!wanted || guided) return null;
+  const loaded = useOwnLessons((own) => own.loaded);
+  if (!loaded || !wanted || guided) return null;
   return (
     <div className="first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />

@@ -1,0 +1,17 @@
+// Starts the download of a file made in the page.
+
+export function download(name: string, text: string, type = 'application/json'): void {
+  downloadFile(name, new Blob([text], { type }));
+}
+
+export function downloadFile(name: string, file: Blob): void {
+  const url = URL.createObjectURL(file);
+  const link = document.createElement('a');
+  link.href = url;
+  link.download = name;
+  document.body.append(link);
+  link.click();
+  link.remove();
+  // The browser has begun to read the blob by then; a URL revoked at once cancels the download in some.
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+}

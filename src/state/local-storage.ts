@@ -1,0 +1,31 @@
+// JSON values in localStorage, which may be missing, blocked or full. A stand-alone page never uses it.
+import { alone } from './alone.ts';
+
+function guarded<T>(access: () => T, fallback: T): T {
+  try {
+    return alone === null ? access() : fallback;
+  } catch {
+    return fallback;
+  }
+}
+
+/** Null if the value is missing or unreadable. */
+export const readLocal = (key: string): unknown => guarded<unknown>(() => JSON.parse(localStorage.getItem(key) ?? 'null'), null);
+
+/** Returns whether the value was written. */
+export const writeLocal = (key: string, value: unknown): boolean =>
+  guarded(() => {
+    localStorage.setItem(key, JSON.stringify(value));
+    return true;
+  }, false);
+
+export const removeLocal = (key: string): void => guarded(() => localStorage.removeItem(key), undefined);
+
+export const localKeys = (prefix: string): readonly string[] =>
+  guarded(() => Object.keys(localStorage).filter((key) => key.startsWith(prefix)), []);
+
+export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+
+/** The fields of a value of the form `{ state, version }`. */
+export const readLocalState = (key: string): Readonly<Record<string, unknown>> => fieldsOf(fieldsOf(readLocal(key))['state']);
