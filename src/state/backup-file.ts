@@ -10,7 +10,7 @@ const FORMAT = 'synod-backup';
 const VERSION = 1;
 /** Just below the longest string that Chromium can hold. */
 export const MAX_BACKUP_BYTES = 500_000_000;
-const HEAD_BYTES = 1_000;
+const SNIFF_BYTES = 1_000;
 
 export interface Backup {
   /** Records of storage/run-backup.ts, which validates them. */
@@ -40,9 +40,11 @@ async function decode(file: Blob): Promise<string> {
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
 
-/** Reads only the start of the file. */
-export const isBackup = async (file: Blob): Promise<boolean> =>
-  /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(await decode(file.slice(0, HEAD_BYTES)));
+/** Reads only both ends of the file. The format's name is at the end if a tool has reordered the keys. */
+export async function isBackup(file: Blob): Promise<boolean> {
+  const ends = await decode(new Blob([file.slice(0, SNIFF_BYTES), file.slice(-SNIFF_BYTES)]));
+  return /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(ends);
+}
 
 const Head = v.object({ format: v.literal(FORMAT), version: v.number() });
 const Body = v.object({ items: v.array(v.unknown()), runs: v.array(v.unknown()), preferences: v.optional(v.unknown()) });

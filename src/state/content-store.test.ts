@@ -60,7 +60,7 @@ describe('concurrent changes', () => {
     for (const tab of tabs) tab.edit('practice/A1', null, { right: 1, wrong: 0 });
     await Promise.all(tabs.map((tab) => tab.sync()));
     expect((await openTab()).items.get('practice/A1')).toEqual({ right: 3, wrong: 0 });
-    expect(Object.keys(localStorage)).toEqual([]);
+    expect(Object.keys(localStorage)).toEqual(['synod.mirror.practice/A1']);
   });
 });
 
@@ -109,6 +109,21 @@ describe('failing storage', () => {
     expect(synced).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'QuotaExceededError' }));
     vi.restoreAllMocks();
     expect([await tab.sync(), tab.hasUnsavedEdits, textsIn(await openTab())]).toEqual([true, false, ['a']]);
+  });
+
+  it('loses nothing when the browser discards IndexedDB', async () => {
+    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('deleted') }] });
+    const tab = await openTab();
+    tab.edit(KEY, lesson('deleted'), null);
+    tab.edit('lesson/own-2', null, lesson('kept'));
+    await tab.sync();
+    vi.stubGlobal('indexedDB', new IDBFactory());
+    expect(textsIn(await openTab())).toEqual(['kept']);
+  });
+
+  it('is not caused by mirroring large lessons', async () => {
+    await (await openTab()).import([1, 2, 3].map((n) => [`lesson/own-${n}`, lesson('x'.repeat(700_000))]));
+    expect([textsIn(await openTab()).length, Object.keys(localStorage).length]).toEqual([3, 2]);
   });
 
   it('keeps edits in the log while IndexedDB is missing', async () => {

@@ -7,10 +7,11 @@ import * as v from 'valibot';
 import { fingerprint } from '../base/fingerprint.ts';
 import { applyEdit, applyImport, isValidItem, type Items } from './content-items.ts';
 import { readLegacyItems } from './content-legacy.ts';
+import { readMirror, writeMirror, type Row } from './content-mirror.ts';
 import { localKeys, readLocal, removeLocal, writeLocal } from './local-storage.ts';
 
 const DATABASE = 'synod.content';
-export const LOG_PREFIX = 'synod.pending.';
+const LOG_PREFIX = 'synod.pending.';
 /** Some browsers never answer while a sleeping tab holds the database. */
 const TIMEOUT_MS = 5_000;
 
@@ -26,8 +27,7 @@ const ChangeSchema = v.object({
 type Change = v.InferOutput<typeof ChangeSchema>;
 
 interface Tables extends DBSchema {
-  /** A deleted item keeps a row with the value null, so that other tabs see the deletion. */
-  items: { key: string; value: { key: string; value: unknown; revision: number }; indexes: { revision: number } };
+  items: { key: string; value: Row; indexes: { revision: number } };
 }
 
 export interface ContentListener {
@@ -51,6 +51,7 @@ export class ContentStore {
   private readonly writer = randomId();
   private sequence = 0;
   private queue: Promise<boolean> = Promise.resolve(true);
+  private mirrorChecked = false;
   private syncQueued = false;
   private readonly listener: ContentListener;
   private readonly persistent: boolean;
@@ -127,27 +128,36 @@ export class ContentStore {
   }
 
   private async commit(db: IDBPDatabase<Tables>, batch: ReadonlyMap<string, Change>): Promise<void> {
-    const tx = db.transaction('items', batch.size === 0 ? 'readonly' : 'readwrite', { durability: 'strict' });
-    const write = async (): Promise<readonly [Items, number]> => {
-      const current = new Map(this.stored);
-      const known = this.revision;
-      const rows = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(known, true));
-      for (const { key, value } of rows) current.set(key, value);
-      const latest = rows.at(-1)?.revision ?? known;
+    const mirrored = this.mirrorChecked ? [] : readMirror();
+    const tx = db.transaction('items', batch.size + mirrored.length === 0 ? 'readonly' : 'readwrite', { durability: 'strict' });
+    const exchange = async (): Promise<readonly Row[]> => {
+      const read = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(this.revision, true));
       // The rows stay readable if the write fails, as it does on a full disk.
-      [this.stored, this.revision] = [current, latest];
-      const next = applyChanges(current, batch);
-      const changed = [...next].filter(([key, value]) => current.get(key) !== value);
-      const revision = changed.length === 0 ? latest : Math.max(latest + 1, Date.now());
+      this.remember(read);
+      const { stored } = this;
+      const revision = Math.max(this.revision + 1, Date.now());
+      const next = applyChanges(new Map([...mirrored.map(toEntry), ...stored]), batch);
+      const written = [...next].filter(([key, value]) => stored.get(key) !== value).map(([key, value]) => ({ key, value, revision }));
       try {
-        for (const [key, value] of changed) await tx.store.put!({ key, value, revision });
+        for (const row of written) await tx.store.put!(row);
       } catch (error) {
         if (tx.error === null) tx.abort();
         throw error;
       }
-      return [next, revision];
+      return [...read, ...written];
     };
-    [[this.stored, this.revision]] = await Promise.all([write(), tx.done]);
+    const [rows] = await Promise.all([exchange(), tx.done]);
+    this.remember(rows);
+    this.mirrorChecked = true;
+    // An item counts as migrated in the mirror only if the mirror has the item too.
+    if (writeMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
+      writeMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
+  }
+
+  /** `rows` are in order of revision. */
+  private remember(rows: readonly Row[]): void {
+    this.stored = new Map([...this.stored, ...rows.map(toEntry)]);
+    this.revision = rows.at(-1)?.revision ?? this.revision;
   }
 
   private enqueue(change: Change): string {
@@ -166,6 +176,8 @@ export class ContentStore {
     this.listener.changed(this.items);
   }
 }
+
+const toEntry = ({ key, value }: Row): readonly [string, unknown] => [key, value];
 
 const isChange = (found: unknown): found is Change =>
   v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidItem(found.key, value));

@@ -3,7 +3,7 @@ import { equalJson } from '../base/fingerprint.ts';
 import { alone } from './alone.ts';
 import { useChoices } from './choices.ts';
 import { CHOICE_FIELDS, itemsOfKind, type Items } from './content-items.ts';
-import { ContentStore, LOG_PREFIX } from './content-store.ts';
+import { ContentStore } from './content-store.ts';
 import { CHOICES_KEY, keeping, LEGACY_LESSONS_KEY, readPreferences, sharedPreferences } from './kept.ts';
 import { readLocalState } from './local-storage.ts';
 import { ownLesson, useOwnLessons } from './own-lessons.ts';
@@ -31,9 +31,9 @@ export async function startContent(): Promise<void> {
   window.addEventListener('storage', ({ key }) => {
     if (key === CHOICES_KEY) showPreferences();
     else if (key === LEGACY_LESSONS_KEY) void content.load();
-    else if (key?.startsWith(LOG_PREFIX) === true) void content.sync();
+    else if (key?.startsWith('synod.') === true) void content.sync();
   });
-  // A suspended page misses storage events, and restoring a backup causes none.
+  // A suspended page misses storage events, and a full localStorage causes none.
   for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void content.sync());
   window.addEventListener('beforeunload', (event) => {
     if (content.hasUnsavedEdits) event.preventDefault();

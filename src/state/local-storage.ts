@@ -21,6 +21,8 @@ export const writeLocal = (key: string, value: unknown): boolean =>
 
 export const removeLocal = (key: string): void => guarded(() => localStorage.removeItem(key), undefined);
 
+export const localLength = (key: string): number => guarded(() => localStorage.getItem(key)?.length ?? 0, 0);
+
 export const localKeys = (prefix: string): readonly string[] =>
   guarded(() => Object.keys(localStorage).filter((key) => key.startsWith(prefix)), []);
 

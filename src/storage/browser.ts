@@ -1,7 +1,7 @@
 // The stores of this browser: databases, files and markers by name. Each place where Synod is served has runs of its own, so that two on one host
 // do not write into one another's.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { Durable } from './durable.ts';
+import type { Durable, Progress, StoredRun } from './durable.ts';
 import { toFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { Library, makeMemoryList, type RunEntry, type RunList } from './library.ts';
@@ -11,13 +11,14 @@ import { openWith, type Platform } from './open.ts';
 import { openOpfs, snapshotOpfs } from './opfs.ts';
 import { newToken, openTabs } from './owner.ts';
 import { readRunContent, type RunContent } from './run-content.ts';
-import { COPIES, FILES } from './second-copy.ts';
+import { COPIES, FILES, openSecondCopy } from './second-copy.ts';
 import type { Opened, OpenOptions } from './store.ts';
 
 /** The store of the time when a browser kept one run for all pages of a host. It belongs to the first page that opens it. */
 const SHARED = 'synod';
 const MOMENTS = ' moments';
 const MARKER = '-marker';
+const NO_COMMITS: Progress = { commits: 0, changes: 0 };
 
 /** `home`: the path of the page's folder. */
 export const platformOf = (name: string, home: string): Platform => ({
@@ -135,18 +136,31 @@ async function isInUse(name: string): Promise<boolean> {
   return owner !== '' && openTabs(name).isThere(owner);
 }
 
-async function write(name: string, run: RunContent): Promise<void> {
+async function write(name: string, content: RunContent): Promise<void> {
+  const run: StoredRun = { ...content, disks: [], damage: [], needsReplay: true };
   const durable = await openIndexedDb({ name });
-  const isEmpty = (await durable.load({ rows: false })) === null;
   try {
     // Another tab may be restoring the same file.
-    if (isEmpty) await durable.reset({ ...run, disks: [], damage: [], needsReplay: true }, { commits: 0, changes: 0 });
+    if ((await durable.load({ rows: false })) !== null) return;
+    await durable.reset(run, NO_COMMITS);
+    await writeSecondCopy(name, run).catch((thrown: unknown) => console.warn('The restored run has no second copy:', thrown));
   } catch (thrown) {
     // An empty database would be listed as a run without a title.
     if (toFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
     throw thrown;
   } finally {
     durable.close();
+  }
+}
+
+async function writeSecondCopy(name: string, run: StoredRun): Promise<void> {
+  const files = await openOpfs(name);
+  if (files === null) return;
+  const second = await openSecondCopy(files);
+  try {
+    second.begin(run, NO_COMMITS);
+  } finally {
+    second.close();
   }
 }
 

@@ -123,7 +123,7 @@ export class Library {
     const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
     taken.add(id);
     await write(id, run);
-    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run) });
+    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom: !isRecreatable(run) });
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs. A closed tab leaves its entry out of date. */
