@@ -14,11 +14,16 @@ import { checkEvents, RULES, type CheckedEvents } from './check-events.ts';
 const judge = (course: Course): CheckedEvents => checkEvents(written(new EventLines(course.header), execute(course)));
 
 describe('clean runs', () => {
-  it('of random worlds with random faults pass every rule', () => {
-    for (let seed = 1; seed <= 40; seed++) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
-  });
+  for (const { first, last, tags } of [
+    { first: 1, last: 2, tags: [] },
+    { first: 3, last: 6, tags: ['slow'] },
+    { first: 7, last: 40, tags: ['soak'] },
+  ])
+    it(`of random worlds with random faults pass every rule: seeds ${first} to ${last}`, { tags }, () => {
+      for (let seed = first; seed <= last; seed++) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
+    });
 
-  it('of the ready worlds pass, but for those that break a rule on purpose', () => {
+  it('of the ready worlds pass, but for those that break a rule on purpose', { tags: ['slow'] }, () => {
     const broken: Record<string, readonly string[]> = {};
     for (const w of WORLDS) {
       const opened = openScenario(w.text);
@@ -41,6 +46,7 @@ describe('clean runs', () => {
   });
 });
 
+/** The search starts at a seed that is known to break the rule. Later seeds are needed only after a change to the engine. */
 const REASONS: readonly (readonly [name: SwitchName, rule: string, firstSeed?: number])[] = [
   ['promise-before-sync', 'sent-before-sync'],
   ['vote-before-sync', 'sent-before-sync'],
@@ -52,15 +58,15 @@ const REASONS: readonly (readonly [name: SwitchName, rule: string, firstSeed?: n
   ['reply-early', 'answered-early'],
   ['checkpoint-past-chosen', 'checkpoint'],
   ['truncate-early', 'cut-before-sync'],
-  ['forget-sessions', 'exactly-once'],
+  ['forget-sessions', 'exactly-once', 5],
   ['apply-past-gap', 'order'],
   ['no-dedup', 'exactly-once'],
-  ['amnesia', 'durability'],
-  ['read-without-quorum', 'linearizability', 250],
-  ['lease-below-gap', 'linearizability', 490],
-  ['forget-lease-holders', 'linearizability'],
-  ['believe-commit-index', 'agreement', 30],
-  ['two-memberships', 'quorum', 50],
+  ['amnesia', 'durability', 9],
+  ['read-without-quorum', 'linearizability', 261],
+  ['lease-below-gap', 'linearizability', 492],
+  ['forget-lease-holders', 'linearizability', 12],
+  ['believe-commit-index', 'agreement', 40],
+  ['two-memberships', 'quorum', 60],
 ];
 
 describe('broken worlds', () => {
@@ -234,7 +240,8 @@ describe('lines of a system without versions', () => {
 
 describe('lines that are none', () => {
   it('are refused', () => {
-    const [header, first, second] = [...written(new EventLines(runSeed(1).header), execute(runSeed(1)))];
+    const run = runSeed(1, { switches: [], maxEvents: 100 });
+    const [header, first, second] = written(new EventLines(run.header), execute(run));
     const rules = (lines: readonly string[]): readonly string[] => checkEvents(lines).problems.map((p) => p.rule);
     expect(rules([header!, first!, second!])).toEqual([]);
     for (const lines of [[], ['x'], [first!], [header!, second!, first!], [header!, '{"event":1'], [header!, 'null']])
