@@ -1,25 +1,33 @@
-// Runs that people have made with released versions open whole for ever: released/engine-N/ has runs that engine N saved, and each is verified here by
-// the engine that the command line takes for it.
-import { readdirSync, readFileSync } from 'node:fs';
+// Files saved with a released version must keep working. released/engine-N/ is the corpus of engine N (src/trace/FORMAT.md).
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { chooseEngine, violatesWithAllRulesOn } from '../src/engines/choose-engine.ts';
+import { engineOf } from '../src/engines/engine-of.ts';
 import type { Source, Traces } from '../src/engines/engine.ts';
 import { engineFor, FROZEN_VERSIONS, loadEngine } from '../src/engines/load.ts';
+import { READY_ASSIGNMENTS } from '../src/scenario/assignments.ts';
+import { withEngine } from '../src/scenario/engine-line.ts';
 import { DEFAULT_CONFIG, isBroken } from '../src/sim/config.ts';
 import { EXPORTS } from '../src/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../src/trace/version.ts';
+import { must } from '../src/worker/handler-context.ts';
 import { inLaterSynod } from '../src/worker/later-testing.ts';
 import { tracesOf } from '../src/worker/traces/traces-of.ts';
+import { corpusFiles } from './corpus.ts';
+import { runCliWithFallback } from './synod/testing.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
-const RELEASED = readdirSync(FOLDER).map((name) => Number(name.replace('engine-', '')));
-const runsOf = (engine: number): Source[] =>
-  readdirSync(new URL(`engine-${engine}/`, FOLDER))
-    .filter((name) => name.endsWith('.synod'))
-    .map((name) => ({
-      name,
-      text: readFileSync(new URL(`engine-${engine}/${name}`, FOLDER), 'utf8'),
-    }));
+const RELEASED = readdirSync(FOLDER).flatMap((name) => /^engine-(\d+)$/.exec(name)?.slice(1).map(Number) ?? []);
+
+function filesOf(engine: number, extension: string, subfolder = ''): (Source & { readonly path: string })[] {
+  const folder = fileURLToPath(new URL(`engine-${engine}/${subfolder}`, FOLDER));
+  const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(extension)) : [];
+  return names.map((name) => ({ name, path: folder + name, text: readFileSync(folder + name, 'utf8') }));
+}
+
+const runsOf = (engine: number): Source[] => filesOf(engine, '.synod');
 
 function verdict(traces: Traces, source: Source): string {
   const work = traces.verify(source);
@@ -75,7 +83,7 @@ describe('released runs', () => {
     for (const engine of FROZEN_VERSIONS) expect((await loadEngine(engine)).engine).toBe(engine);
   });
 
-  it('open whole after a deliberate change of the engine', async () => {
+  it('open whole after a deliberate change of the engine', { tags: ['slow'] }, async () => {
     const later = await inLaterSynod(async () => ({
       tracesOf: (await import('../src/worker/traces/traces-of.ts')).tracesOf,
       today: (await import('../src/worker/traces/today.ts')).traces,
@@ -83,5 +91,60 @@ describe('released runs', () => {
     const runs = FROZEN_VERSIONS.flatMap(runsOf);
     expect(verdict(later.today, runs[0]!)).toMatch(/differs at event|The run stops/);
     expect(await unequal(runs, later.tracesOf)).toEqual([]);
+  });
+});
+
+describe.each(RELEASED)('released texts of engine %i', (engine) => {
+  it('scenarios run unchanged, and none violates an invariant with all rules on', async () => {
+    for (const { name, text } of filesOf(engine, '.txt')) {
+      const choice = await chooseEngine([text]);
+      expect(choice, name).toMatchObject({ ok: true });
+      const source = { name, text: must(choice).runs[0]!.text, engine: must(choice).engine };
+      expect(source.engine, name).toBeGreaterThanOrEqual(engine);
+      const walker = (await tracesOf(source)).walk(source);
+      walker.to(walker.end, () => undefined);
+      expect(violatesWithAllRulesOn(walker.course, walker.moment.violation), name).toBe(false);
+    }
+  });
+
+  it('scenarios give their original run when they name the engine', async () => {
+    for (const source of filesOf(engine, '.txt')) {
+      const { course } = (await tracesOf({ ...source, engine })).walk(source);
+      expect(must(await chooseEngine([withEngine(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
+    }
+  });
+
+  it('challenges pass their submissions', async () => {
+    for (const { name, path } of filesOf(engine, '.synod', 'assignments/')) {
+      const graded = await runCliWithFallback(['grade', path.replace(/synod$/, 'txt'), path]);
+      expect(graded, name).toMatchObject({ code: 0, out: expect.stringContaining('passed') });
+    }
+  });
+});
+
+it('released lessons run without mistakes', async () => {
+  const paths = RELEASED.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
+  const { code, out } = await runCliWithFallback(['lesson', ...paths]);
+  expect(code, out).toBe(0);
+});
+
+describe('the corpus of the current engine', () => {
+  it('has traces of both protocols, scenarios, lessons and a submission for each built-in assignment', () => {
+    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx tools/save-corpus.ts (src/trace/FORMAT.md, Engines).`;
+    const traces = runsOf(ENGINE_VERSION);
+    const submissions = filesOf(ENGINE_VERSION, '.synod', 'assignments/');
+    for (const protocol of ['multi-paxos', 'raft'])
+      expect(traces.filter(({ text }) => text.includes(`"protocol":"${protocol}"`)).length, help).toBeGreaterThanOrEqual(30);
+    expect(new Set([...traces, ...submissions].map(({ text }) => engineOf(text))), help).toEqual(new Set([ENGINE_VERSION]));
+    expect(filesOf(ENGINE_VERSION, '.txt').length, help).toBeGreaterThan(100);
+    expect(filesOf(ENGINE_VERSION, '.md', 'lessons/').length, help).toBeGreaterThan(20);
+    const missing = READY_ASSIGNMENTS.map(({ id }) => id).filter((id) => !submissions.some(({ name }) => name === `${id}.synod`));
+    expect(missing, help).toEqual([]);
+  });
+
+  it('can be generated, and its traces verify', { tags: ['slow'] }, async () => {
+    const traces = [...corpusFiles()].filter(({ name }) => name.endsWith('.synod'));
+    expect(traces.length).toBeGreaterThan(100);
+    expect(await unequal(traces, tracesOf)).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ import { ClientHistory } from '../sim/linearizability/operations.ts';
 import type { Course } from '../trace/exports/executed.ts';
 import { withAllSettings } from '../trace/upgrade.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
-import { textForEarlierEngine } from './earlier-text.ts';
+import { textForEarlierEngine, unsupportedByEngine3 } from './earlier-text.ts';
 import type { Walker } from './engine.ts';
 import { FROZEN_VERSIONS, loadEngine } from './load.ts';
 
@@ -84,12 +84,13 @@ export async function chooseEngine(texts: readonly string[], options: ChoiceOpti
   return named === undefined ? fallBack(parsed, options, error) : refuse(error);
 }
 
-/** Whether the run has a violation that no rule switch or unsafe setting explains. A fallback must neither hide nor produce one. */
+/** Whether the run has a violation that no rule switch, unsafe setting or failed battery explains. A fallback must neither hide nor produce one. */
 export function violatesWithAllRulesOn(run: Pick<Course, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
   if (violation === null) return false;
   let config = withAllSettings(run.header.config);
   for (const { event, input } of run.journal) {
     if (isBroken(config) || event > violation.event) break;
+    if (input.kind === 'battery-failure' && config.battery) return false;
     if (input.kind === 'set') config = { ...config, [input.field]: input.value };
   }
   return !isBroken(config);
@@ -118,6 +119,8 @@ async function runOnEarlier(
   const { traces } = await loadEngine(engine);
   const runs: ChosenRun[] = [];
   for (const each of parsed) {
+    const unsupported = engine === 3 ? unsupportedByEngine3(each.scenario) : null;
+    if (unsupported !== null) return refuse(unsupported);
     const text = textForEarlierEngine(each.text, each.scenario, seed);
     try {
       const walker = traces.walk({ name: '', text });

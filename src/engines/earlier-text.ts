@@ -1,8 +1,10 @@
 // Rewrites a scenario for the parser of a frozen engine. Line and step numbers are kept, so its errors point into the user's file.
 import { DEFAULT_CONFIG } from '../sim/config.ts';
+import type { Condition } from '../scenario/condition.ts';
 import type { Directive } from '../scenario/directive.ts';
 import { isJson, withoutEngine } from '../scenario/engine-line.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
+import { printPattern, type Pattern } from '../scenario/pattern.ts';
 import { printDirective } from '../scenario/print-directive.ts';
 import { stepOf } from '../scenario/scenario-steps.ts';
 
@@ -19,6 +21,23 @@ export function textForEarlierEngine(text: string, scenario: Scenario, seed?: nu
 /** Frozen parsers read unknown words in a message pattern as a text filter, so they only get the canonical spelling. */
 const mayHavePattern = (d: Directive | undefined): d is Extract<Directive, { kind: 'message' | 'run-until' | 'expect' }> =>
   d?.kind === 'message' || d?.kind === 'run-until' || d?.kind === 'expect';
+
+/** Returns an error for the first pattern that engine 3 would misread in any spelling; otherwise null. */
+export function unsupportedByEngine3({ blocks }: Scenario): string | null {
+  for (const { where, directive } of blocks.flatMap((block) => block.steps)) {
+    if (!mayHavePattern(directive)) continue;
+    const patterns = directive.kind === 'message' ? [directive.pattern] : patternsIn(directive.condition);
+    const found = patterns.find(({ lastSlot, content }) => lastSlot !== undefined || content?.includes(' '));
+    if (found) return `${where}: found “${printPattern(found)}”; engine 3 supports neither slot ranges nor contents of several words.`;
+  }
+  return null;
+}
+
+function patternsIn(condition: Condition): readonly Pattern[] {
+  if (condition.kind === 'all' || condition.kind === 'any') return condition.of.flatMap(patternsIn);
+  if (condition.kind === 'in-flight') return [condition.pattern];
+  return condition.kind === 'moment' && condition.moment.pattern !== null ? [condition.moment.pattern] : [];
+}
 
 function rewriteLines(text: string, directives: ReadonlyMap<number, Directive>, seed?: number): string {
   const lines = text.split(/\r?\n/);

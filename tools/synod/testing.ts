@@ -14,7 +14,15 @@ export interface Ended {
 }
 
 /** Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global. */
-export async function runCli(args: readonly string[], input = ''): Promise<Ended> {
+export const runCli = async (args: readonly string[], input = ''): Promise<Ended> => rejectFallback(await runCliWithFallback(args, input));
+
+function rejectFallback(ended: Ended): Ended {
+  if (ended.err.includes('Running on engine')) throw new Error(`The test relies on the fallback to an earlier engine. ${ended.err}`);
+  return ended;
+}
+
+/** Like `runCli`, but allows the fallback to an earlier engine. Only for tests of the fallback and of released files. */
+export async function runCliWithFallback(args: readonly string[], input = ''): Promise<Ended> {
   const { readSync, writeSync } = fs;
   let unread = Buffer.from(input);
   const out: string[] = [];
@@ -47,7 +55,7 @@ export async function runCli(args: readonly string[], input = ''): Promise<Ended
 /** Runs Node in a child process and waits for it to exit. */
 export function runNode(args: readonly string[], input = ''): Ended {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', maxBuffer: 1 << 28 });
-  return { code: status, out: stdout, err: stderr };
+  return rejectFallback({ code: status, out: stdout, err: stderr });
 }
 
 export interface TempFolder {

@@ -1,0 +1,56 @@
+// Generates the files of a corpus with the current engine. src/trace/FORMAT.md describes the layout.
+import type { Source } from '../src/engines/engine.ts';
+import { onlyTitle } from '../src/history/about.ts';
+import { LESSONS } from '../src/lessons/index.ts';
+import { lastStops, scenarioAt } from '../src/lessons/script.ts';
+import { LESSON_TEXTS } from '../src/lessons/texts.ts';
+import { READY_ASSIGNMENTS } from '../src/scenario/assignments.ts';
+import { WORLDS } from '../src/scenario/worlds.ts';
+import { runSeed, SEARCH_DEFAULTS } from '../src/sim/search/run-seed.ts';
+import { execute, type Course } from '../src/trace/exports/executed.ts';
+import { writeTrace, type DigestAt } from '../src/trace/trace-file.ts';
+import { handInOf } from '../src/worker/hand-in-testing.ts';
+import { TRIED } from '../src/worker/solutions-testing.ts';
+import { assignmentOf } from '../src/worker/traces/assignment-of.ts';
+import { openSource } from '../src/worker/traces/opened.ts';
+
+const SEEDS_PER_PROTOCOL = 30;
+/** Most worlds end just before the behavior that they demonstrate, so their traces continue. */
+const EVENTS_AFTER_SCENARIO = 1_000;
+const DIGEST_INTERVAL = 250;
+
+export function* corpusFiles(): Generator<Source> {
+  for (const { id, text } of WORLDS) yield* scenarioFiles(`world-${id}`, text);
+  for (const lesson of LESSONS)
+    for (const [i, stop] of lastStops(lesson).entries()) yield* scenarioFiles(`lesson-${lesson.id}-run-${i + 1}`, scenarioAt(lesson, stop));
+  for (const protocol of ['multi-paxos', 'raft'] as const)
+    for (let seed = 1; seed <= SEEDS_PER_PROTOCOL; seed++)
+      yield traceFile(`${protocol}-seed-${seed}`, runSeed(seed, { ...SEARCH_DEFAULTS, protocol }));
+  for (const [id, text] of Object.entries(LESSON_TEXTS)) yield { name: `lessons/${id}.md`, text };
+  for (const { id, text } of READY_ASSIGNMENTS) {
+    const assignment = assignmentOf(id, text, () => '');
+    yield { name: `assignments/${id}.txt`, text: `${text}\n` };
+    yield { name: `assignments/${id}.synod`, text: handInOf(assignment, TRIED[id]!.solves, { author: 'Test student' }) };
+  }
+}
+
+function* scenarioFiles(name: string, text: string): Generator<Source> {
+  const { course } = openSource({ name, text });
+  yield { name: `${name}.txt`, text };
+  yield traceFile(name, { ...course, events: course.events + EVENTS_AFTER_SCENARIO });
+}
+
+/** The trace ends at the first violation, as a run in the page does. */
+function traceFile(name: string, course: Course): Source {
+  const digests: DigestAt[] = [];
+  for (const { world, violation } of execute(course)) {
+    const mayBeLast = violation !== null || world.events === course.events || world.nextAt() === null;
+    if (mayBeLast || world.events % DIGEST_INTERVAL === 0) digests.push({ event: world.events, digest: world.digest() });
+    if (violation !== null) break;
+  }
+  const tip = digests.at(-1)?.event ?? 0;
+  const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
+  const journal = new Map([[0, course.journal.filter((entry) => entry.event < tip)]]);
+  const run = { ...onlyTitle(name), header: course.header, branches, journal, current: 0 };
+  return { name: `${name}.synod`, text: writeTrace(run, new Map([[0, digests]])) };
+}

@@ -1,0 +1,22 @@
+// Saves the corpus of the current engine, which released.test.ts checks: npx tsx tools/save-corpus.ts [FOLDER]
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { ENGINE_VERSION } from '../src/trace/version.ts';
+import { corpusFiles } from './corpus.ts';
+
+const defaultFolder = fileURLToPath(new URL(`released/engine-${ENGINE_VERSION}`, import.meta.url));
+const [folder = defaultFolder] = parseArgs({ allowPositionals: true }).positionals;
+
+if (existsSync(folder)) {
+  console.error(`${folder} already exists. Delete it first, but only if engine ${ENGINE_VERSION} has not been released.`);
+  process.exit(1);
+}
+const files = [...corpusFiles()];
+for (const { name, text } of files) {
+  const path = join(folder, name);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+}
+console.log(`Saved ${files.length} files in ${folder}.`);
