@@ -1,18 +1,46 @@
 // A run of an earlier engine, in the page: it opens as it was, and is moved to today's engine when a person says so.
 import { readFileSync } from 'node:fs';
-import { expect, test } from './lab.ts';
+import { lessonForEngine3, NEEDS_ENGINE_3 } from '../src/engines/testing.ts';
+import { expect, test, type Lab } from './lab.ts';
 
 const OLD = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
 
+const drop = (lab: Lab, name: string, text: string): Promise<void> =>
+  lab.page.evaluate(
+    ({ name, text }) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], name));
+      for (const type of ['dragover', 'drop'])
+        document.body.dispatchEvent(new DragEvent(type, { bubbles: true, cancelable: true, dataTransfer }));
+    },
+    { name, text },
+  );
+
+test('a scenario and a lesson that need an earlier engine run there, with a notice', async ({ lab, page }) => {
+  const notice = lab.notice('Opened with an earlier engine');
+  await lab.open();
+  await drop(lab, 'old.txt', NEEDS_ENGINE_3);
+  await expect(notice).toContainText('Running on engine 3');
+  await lab.world('title New\ncluster 3');
+  await expect(notice).toHaveCount(0);
+
+  // The first stop would also run on the current engine.
+  await drop(lab, 'old.md', lessonForEngine3());
+  await expect(notice).toContainText('Line 22');
+  await page.getByRole('button', { name: 'Go on', exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'A candidate' })).toBeVisible();
+  await expect.poll(async () => (await lab.node(2)).role).toBe('candidate');
+
+  await page.evaluate(() => {
+    window.open = () => null;
+  });
+  await page.locator('body').press('Shift+F');
+  await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.title)).toEqual(['A leader', 'A candidate']);
+});
+
 test('a run that an earlier release saved opens as it was, and moves to today’s engine beside it', async ({ lab, page }) => {
   await lab.open();
-  await page.evaluate((text) => {
-    const data = new DataTransfer();
-    data.items.add(new File([text], 'old.synod'));
-    const event = { bubbles: true, cancelable: true, dataTransfer: data };
-    document.body.dispatchEvent(new DragEvent('dragover', event));
-    document.body.dispatchEvent(new DragEvent('drop', event));
-  }, OLD);
+  await drop(lab, 'old.synod', OLD);
   await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
   const last = [...OLD.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
   expect((await lab.digest()).digest).toBe(last);

@@ -1,6 +1,7 @@
 // What the journeys share: a page that is ready when the cluster is, its state as values (window.synod), and a watch for errors that nobody
 // else would see. Journeys act as a person does, and wait for states, never for time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { withEngine } from '../src/scenario/engine-line.ts';
 import type { SynodConsole } from '../src/app/console.ts';
 import type { Frame, NodeFrame } from '../src/view/frame.ts';
 import type { RunFrame, ToWorker } from '../src/worker/protocol.ts';
@@ -92,7 +93,8 @@ export class Lab {
         await window.synod.openScenario(title, scenario);
         await window.synod.pause();
       },
-      { title, scenario: scenario.trim() },
+      // Naming the engine rules out a fallback.
+      { title, scenario: withEngine(scenario.trim()) },
     );
     await this.still();
     await expect.poll(async () => (await this.run()).title).toBe(title);

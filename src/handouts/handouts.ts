@@ -1,5 +1,6 @@
 // What can be made of lessons for other tools and for paper.
 import type { Lesson } from '../lessons/lesson.ts';
+import type { framesOf } from './frames.ts';
 import { moodleOf } from './moodle.ts';
 import { teacherNotesOf } from './teacher-notes.ts';
 import { worksheetOf } from './worksheet.ts';
@@ -10,8 +11,8 @@ export interface Handout {
   readonly sentence: string;
   readonly type: string;
   readonly extension: string;
-  /** The file, piece by piece: each stop of a lesson is a piece, since its run may take a while. */
-  readonly make: (lessons: readonly Lesson[]) => Generator<string>;
+  /** The file, piece by piece: each stop of a lesson is a piece, since its run may take a while. `frames` replaces the current engine. */
+  readonly make: (lessons: readonly Lesson[], frames?: typeof framesOf) => Generator<string>;
 }
 
 export const HANDOUTS: readonly Handout[] = [

@@ -8,13 +8,13 @@ import { htmlOf, paragraphs, pictureAt, runInParagraphs, type Picture } from './
 import { makeIdNumbers, type IdNumberOf } from './moodle-ids.ts';
 
 /** The file, piece by piece. */
-export function* moodleOf(lessons: readonly Lesson[]): Generator<string> {
+export function* moodleOf(lessons: readonly Lesson[], frames = framesOf): Generator<string> {
   yield '<?xml version="1.0" encoding="UTF-8"?>\n<quiz>\n';
   const idNumberOf = makeIdNumbers();
   for (const lesson of lessons) {
     yield category(lesson);
     let stop = 0;
-    for (const frame of framesOf(lesson)) {
+    for (const frame of frames(lesson)) {
       const at = lesson.stops[stop++]!;
       yield at.question === null ? '' : askedAt(lesson, at, at.question, pictureAt(frame, lesson.title), idNumberOf);
     }

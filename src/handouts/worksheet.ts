@@ -6,10 +6,10 @@ import { framesOf } from './frames.ts';
 import { htmlOf, paragraphs, pictureAt } from './markup.ts';
 import { pageOf } from './page.ts';
 
-export const worksheetOf = (lessons: readonly Lesson[]): Generator<string> =>
-  pageOf(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons));
+export const worksheetOf = (lessons: readonly Lesson[], frames = framesOf): Generator<string> =>
+  pageOf(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons, frames));
 
-function* sheets(lessons: readonly Lesson[]): Generator<string> {
+function* sheets(lessons: readonly Lesson[], frames: typeof framesOf): Generator<string> {
   for (const lesson of lessons) {
     yield `<section class="lesson">
 <h1>${escape(lesson.title)}</h1>
@@ -17,16 +17,16 @@ function* sheets(lessons: readonly Lesson[]): Generator<string> {
 ${paragraphs(lesson.intro)}
 <p class="note">Each question has a page of its own. Answer it, and say why, before you turn the page: the next one tells what happened.</p>
 `;
-    yield* questions(lesson);
+    yield* questions(lesson, frames);
     yield '</section>\n';
   }
 }
 
-function* questions(lesson: Lesson): Generator<string> {
+function* questions(lesson: Lesson, frames: typeof framesOf): Generator<string> {
   let stop = 0;
   let number = 0;
   const before: string[] = [];
-  for (const frame of framesOf(lesson)) {
+  for (const frame of frames(lesson)) {
     const at = lesson.stops[stop]!;
     before.push(`<h2>${escape(at.title)}</h2>`, paragraphs(at.prose));
     if (at.question !== null || at.task !== null) {

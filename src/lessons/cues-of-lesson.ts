@@ -15,14 +15,15 @@ export interface LessonCues {
 
 type Cue = Omit<Bookmark, 'branch'>;
 
-/** Of the run that the stop belongs to. */
-export function cuesOfLesson(lesson: Lesson, stop: number): LessonCues {
+/** The cues of the run that contains the stop. `eventsAtStops` has an entry for each stop of the lesson; without it, the current engine is run. */
+export function cuesOfLesson(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
   const first = firstOfRun(lesson, stop);
   const last = lastStops(lesson).find((s) => s >= stop)!;
   const cues: Cue[] = [];
   let at = first;
-  for (const { runner } of visitStops(lesson, first, last)) {
-    const cue = cueAt(lesson, at++, runner.events);
+  const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitStops(lesson, first, last), ({ runner }) => runner.events);
+  for (const event of events) {
+    const cue = cueAt(lesson, at++, event);
     const before = cues.at(-1);
     // A moment has one cue: what else a lesson asks there, the lecturer finds in the notes.
     if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);

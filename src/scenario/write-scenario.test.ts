@@ -28,6 +28,7 @@ describe('a found run as a scenario', () => {
         const small = shrink(f, ATTEMPTS);
         const written = toScenario(small);
         if (!written.ok) throw new Error(`seed ${f.header.config.seed}: ${written.error}`);
+        expect(written.value).toMatch(/^engine \d+$/m);
         const opened = openScenario(written.value);
         if (!opened.ok) throw new Error(opened.error);
         const { invariant, slot, nodes } = opened.value.violation!;

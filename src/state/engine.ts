@@ -45,6 +45,7 @@ const LONG_PATIENCE_LOOKS = 90;
 const LONG: readonly Kind[] = [
   'start',
   'runs',
+  'choose-engine',
   'open-trace',
   'open-scenario',
   'save',

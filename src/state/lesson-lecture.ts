@@ -7,9 +7,10 @@ import type { RunFrame } from '../worker/protocol.ts';
 import { attempt } from './actions.ts';
 import { useChoices } from './choices.ts';
 import { engine } from './engine.ts';
-import { openKept, openStanding } from './files.ts';
+import { openKept } from './files.ts';
+import { eventsOnEarlierEngine, openLessonRun } from './lesson-engine.ts';
 import { useOwnLessons } from './own-lessons.ts';
-import { readOwn, scenarioOf } from './read-own.ts';
+import { readOwn } from './read-own.ts';
 import { useRunState } from './run-state.ts';
 
 /** Where the lesson goes on with another run. */
@@ -43,10 +44,10 @@ const after = (lesson: Lesson, last: number): Further | null => (last + 1 < less
 /** Opens the run of that stop with its cues; null where it was not opened. `further`: what follows it in another run. */
 export async function giveLesson({ lesson, stop }: Further): Promise<{ readonly further: Further | null } | null> {
   const last = lastStops(lesson).find((s) => s >= stop)!;
-  const opened = await openStanding(lesson.title, scenarioOf(lesson, last), { forLesson: true });
+  const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
-  const { cues } = cuesOfLesson(lesson, stop);
   await attempt('The lesson has no cues', async () => {
+    const { cues } = cuesOfLesson(lesson, stop, await eventsOnEarlierEngine(lesson));
     for (const cue of cues) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });
   });
   return { further: after(lesson, last) };

@@ -26,8 +26,8 @@ const RUN: Given = {
 export const copyLink = (): Promise<void> => copyAddress(async (page) => (await import('./link.ts')).makeLink(page), RUN);
 
 /** Copies a link that carries the lesson’s text. */
-export const copyLessonLink = (text: string, saveLesson: () => void): Promise<void> =>
-  copyAddress(async (page) => (await import('./link.ts')).makeLessonLink(page, text), {
+export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
+  copyAddress(async (page) => (await import('./link.ts')).makeLessonLink(page, await text), {
     what: 'lesson',
     copied: 'hold the whole lesson: whoever opens it can take it at once, and has a copy of their own.',
     save: { label: 'Save the lesson as a file', run: saveLesson },

@@ -53,6 +53,7 @@ describe('a story', () => {
       const course = randomRun(seed);
       const text = toScenario(course, storyOf(course), 'What I did');
       if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);
+      expect(text.value).toMatch(/^engine \d+$/m);
       expect(openScenario(text.value)).toMatchObject({ ok: true });
     }
   });

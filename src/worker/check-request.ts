@@ -50,6 +50,7 @@ const requestSchema = v.variant('type', [
     shown: v.optional(v.nullable(v.object({ session: text(100), branch, at: microsSchema }))),
   }),
   alone('move-run'),
+  v.object({ type: v.literal('choose-engine'), scenarios: v.pipe(v.array(text(LIMITS.scenario)), v.maxLength(LIMITS.count)) }),
   alone('stop-opening'),
   alone('runs'),
   v.object({ type: v.literal('open-run'), run: text(LIMITS.text) }),

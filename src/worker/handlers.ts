@@ -14,6 +14,7 @@ import { pastFlight, spaceTime } from './on-space-time.ts';
 import { holds, pause, play, runUntil, seek, seekTime, speed, step } from './on-time.ts';
 import { trend } from './on-trend.ts';
 import type { Handlers } from './host.ts';
+import { Refused } from './refused.ts';
 
 export const handlers: Handlers = {
   start,
@@ -21,6 +22,7 @@ export const handlers: Handlers = {
   'open-config': openConfig,
   'open-trace': openTrace,
   'move-run': moveRun,
+  'choose-engine': () => Promise.reject(new Refused('Only the router can choose an engine.')),
   'stop-opening': stopOpening,
   runs,
   'open-run': openRun,

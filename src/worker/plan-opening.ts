@@ -10,7 +10,8 @@ import { isScenario } from '../scenario/looks-like.ts';
 import { WORLDS } from '../scenario/worlds.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
 import { must } from './handler-context.ts';
-import type { Request } from './protocol.ts';
+import type { Notice, Replies, Request } from './protocol.ts';
+import { Refused } from './refused.ts';
 import { openSource } from './traces/opened.ts';
 
 export type OpenRequest = Extract<Request, { type: 'open-scenario' | 'open-trace' }>;
@@ -19,7 +20,7 @@ export interface OpeningPlan {
   readonly engine: number;
   readonly request: Request;
   /** A message for the user if the engine is a fallback. */
-  readonly notice?: string | null;
+  readonly notice?: Notice | null;
   /** A challenge's question and goals, added after opening, because a frozen host may not read challenges. */
   readonly bookmark?: Bookmark;
 }
@@ -34,11 +35,20 @@ export async function planOpening(request: OpenRequest): Promise<OpeningPlan> {
   return { engine: engineFor(engineOf(request.text)), request };
 }
 
+/** @throws Refused if no engine can run all the scenarios */
+export async function chooseForPage(scenarios: readonly string[]): Promise<Replies['choose-engine']> {
+  const { engine, notice, runs } = must(await chooseEngine(scenarios));
+  return { engine, notice: pageNotice(notice), events: runs.map((run) => run.course.events) };
+}
+
+const pageNotice = (text: string | null): Notice | null =>
+  text === null ? null : { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text };
+
 async function planScenario(request: OpenRequest, title: string, text: string, assignment?: string): Promise<OpeningPlan> {
   const { engine, notice, runs } = must(await chooseEngine([text]));
   if (engine === ENGINE_VERSION) return { engine, request };
   const run = runs[0]!;
-  const plan: OpeningPlan = { engine, notice, request: { type: 'open-scenario', title, scenario: run.text } };
+  const plan: OpeningPlan = { engine, notice: pageNotice(notice), request: { type: 'open-scenario', title, scenario: run.text } };
   return assignment === undefined
     ? plan
     : { ...plan, bookmark: bookmarkOf(FIRST_BRANCH, run.course.events, title || run.title, assignment) };
@@ -52,6 +62,9 @@ async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' 
   // The host explains why the start is missing.
   if (start === undefined) return { engine: ENGINE_VERSION, request };
   const named = namedEngine(text);
+  const namedByStart = namedEngine(start);
+  if (named !== null && namedByStart !== null && named !== namedByStart)
+    throw new Refused(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
   if (isScenario(start)) return planScenario(request, title, named === null ? start : withEngine(start, named), printAssignment(challenge));
   const engine = engineFor(engineOf(start));
   if (engine === ENGINE_VERSION) return { engine, request };

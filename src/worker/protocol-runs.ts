@@ -1,6 +1,7 @@
 // The part of the protocol about where a run comes from: the start, the runs that this browser keeps, and those that are opened.
 import type { EventNumber, Micros } from '../base/units.ts';
 import type { Config } from '../sim/config.ts';
+import type { Notice } from './protocol.ts';
 
 export type RunRequest =
   /** The first message: resume a run that is kept, or begin with `fallback` where none is. `powerFailure`: restart every node from its stored disk. */
@@ -12,6 +13,8 @@ export type RunRequest =
   | { readonly type: 'open-trace'; readonly name: string; readonly text: string }
   /** Executes the run that is open by today’s engine, as a run of its own beside it. */
   | { readonly type: 'move-run' }
+  /** Finds one engine on which all the scenarios finish. Opens nothing. */
+  | { readonly type: 'choose-engine'; readonly scenarios: readonly string[] }
   /** Ends the opening of a file that is under way. */
   | { readonly type: 'stop-opening' }
   /** The runs that are kept, the one used last first. */
@@ -31,6 +34,8 @@ export interface RunReplies {
   'open-trace': { readonly note: string | null };
   /** What is another thing there, in a sentence or two. */
   'move-run': { readonly says: string };
+  /** `notice` announces a fallback. `events` has the length of each scenario's run. */
+  'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
   'stop-opening': null;
   runs: readonly KeptRun[];
   'open-run': null;

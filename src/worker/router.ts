@@ -3,6 +3,7 @@
 import type { Engine, Host, Work } from '../engines/engine.ts';
 import { engineOf } from '../engines/engine-of.ts';
 import { engineFor, loadEngine } from '../engines/load.ts';
+import { parseCondition, printCondition } from '../scenario/condition.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
 import { checkRequest } from './check-request.ts';
 import { inTodaysNames } from './earlier-names.ts';
@@ -10,7 +11,7 @@ import { must } from './handler-context.ts';
 import { handlers } from './handlers.ts';
 import { repliesLast } from './replies-last.ts';
 import { makeHost, type HostDeps } from './host.ts';
-import { planOpening, type OpeningPlan } from './plan-opening.ts';
+import { chooseForPage, planOpening, type OpeningPlan } from './plan-opening.ts';
 import type { FromWorker, Replies, Request } from './protocol.ts';
 import { Shelf } from './shelf.ts';
 import { move, type Moved } from './traces/move.ts';
@@ -59,15 +60,28 @@ class Router {
     if (isMessage(message)) this.note(message);
     if (!isMessage(message)) current?.host.receive(message);
     else if (current === null) this.whileWaiting(message, this.start(message));
+    else if (message.type === 'choose-engine') this.whileWaiting(message, this.choose(message));
     else if (message.type === 'move-run' && current.version !== ENGINE_VERSION)
       this.whileWaiting(message, this.move(message, current, current.version));
     else if (OPENS.includes(message.type) || 'run' in message) this.whileWaiting(message, this.change(message, current));
-    else if (current.version === ENGINE_VERSION || current.knows(message)) current.host.receive(message);
+    else if (current.version === ENGINE_VERSION) current.host.receive(message);
+    else if (message.type === 'run-until' || message.type === 'holds') this.forwardCondition(message, current);
+    else if (current.knows(message)) current.host.receive(message);
+    else if (message.type === 'goals')
+      this.refuse(message, `Engine ${current.version} cannot check goals while you work. They are checked when your file is graded.`);
     else
       this.refuse(
         message,
         `This run goes on with engine ${current.version}, which cannot do that. Move it to today’s engine (This run), and ask again.`,
       );
+  }
+
+  /** A frozen parser could misread a newer spelling, so the host gets the canonical one. */
+  private forwardCondition(message: Extract<Message, { type: 'run-until' | 'holds' }>, seat: Seat): void {
+    const checked = checkRequest(message);
+    const condition = checked.ok ? parseCondition(message.condition) : checked;
+    if (condition.ok) seat.host.receive({ ...message, condition: printCondition(condition.value) });
+    else this.refuse(message, condition.error);
   }
 
   private note(message: Message): void {
@@ -108,6 +122,11 @@ class Router {
     return entry === undefined ? null : library.engineOf(entry.id);
   }
 
+  private async choose(message: Extract<Message, { type: 'choose-engine' }>): Promise<void> {
+    must(checkRequest(message));
+    this.deps.post({ type: 'reply', id: message.id, ok: true, value: await chooseForPage(message.scenarios) });
+  }
+
   private async plan(request: Message): Promise<OpeningPlan> {
     if (request.type === 'open-trace' || request.type === 'open-scenario') {
       must(checkRequest(request));
@@ -145,8 +164,7 @@ class Router {
     const opened = await seat.ask(request);
     if (!opened.ok) return answer(opened);
     if (bookmark !== undefined) valueOf(await seat.ask({ type: 'put-bookmark', bookmark }));
-    if (notice)
-      this.deps.post({ type: 'notice', notice: { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text: notice } });
+    if (notice) this.deps.post({ type: 'notice', notice });
     answer(original.type === request.type ? opened : { ...opened, value: { note: null } });
   }
 

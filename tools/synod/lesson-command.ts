@@ -1,17 +1,17 @@
 // npm run synod -- lesson: the texts of lessons checked, each mistake with its line.
-import { checkLesson } from '../../src/lessons/check-lesson.ts';
 import { minutesOf } from '../../src/lessons/minutes.ts';
 import { parseLesson, type ReadLesson } from '../../src/lessons/parse-lesson.ts';
 import { legible } from '../../src/trace/legible.ts';
 import { EXIT, type Exit, type Options } from './command-line.ts';
 import { readText } from './files.ts';
+import { checkOnItsEngine } from './lesson-engine.ts';
 import { print, say } from './output.ts';
 
 export async function lessonCommand({ files }: Options): Promise<Exit> {
   let found = 0;
   for (const file of files) {
     const read = parseLesson(readText(file));
-    const mistakes = checkLesson(read);
+    const { mistakes } = await checkOnItsEngine(file, read);
     printWarnings(file, read);
     found += mistakes.length;
     for (const { line, says } of mistakes) print(legible(`${file}:${line}: ${says}`));

@@ -1,7 +1,6 @@
 // A lesson’s text, written beside the lesson: what is typed is shown at once, what leads to the stop at the cursor is run anew, and each mistake has its line.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
-import { withEngineField } from '../../lessons/engine-field.ts';
 import { minutesOf } from '../../lessons/index.ts';
 import type { Mistake, ReadLesson } from '../../lessons/parse-lesson.ts';
 import { closeDrawer, useChoices } from '../../state/choices.ts';
@@ -18,7 +17,7 @@ import { chooseFile } from '../shell/OpenFile.tsx';
 import { LinedText } from './LinedText.tsx';
 import { readOwn } from '../../state/read-own.ts';
 import { useLesson } from './player.ts';
-import { beginWriting, HOW_TO_WRITE, isOpening, isShown, nameOf, saveLesson, showStop, stopAt } from './writing.ts';
+import { beginWriting, HOW_TO_WRITE, isOpening, isShown, nameOf, saveLesson, showStop, stopAt, withLessonEngine } from './writing.ts';
 import './writing.css';
 
 export function WritingDrawer() {
@@ -85,7 +84,7 @@ function Writing({ stored }: { readonly stored: OwnLesson }) {
         <Button size="sm" icon={Download} onClick={() => (keepNow(), saveLesson(id))}>
           Save as a file
         </Button>
-        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withEngineField(text), () => saveLesson(id))}>
+        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withLessonEngine(id, text), () => saveLesson(id))}>
           Copy a link
         </Button>
         {phone && (

@@ -8,12 +8,13 @@ import { create } from 'zustand';
 import { FIRST_BRANCH_NAME } from '../../history/run.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { LESSONS } from '../../lessons/index.ts';
-import { attempt, openStanding, seek, setSpeed, type Opened } from '../../state/actions.ts';
+import { attempt, seek, setSpeed, type Opened } from '../../state/actions.ts';
 import { readOnPhone, useChoices } from '../../state/choices.ts';
 import { engine } from '../../state/engine.ts';
 import type { LessonProgress } from '../../state/content-items.ts';
 import type { LessonAt, Place } from '../../state/kept.ts';
 import { openKept } from '../../state/files.ts';
+import { openLessonRun } from '../../state/lesson-engine.ts';
 import { useOwnLessons } from '../../state/own-lessons.ts';
 import { showNotice, useRunState } from '../../state/run-state.ts';
 import { readOwn, scenarioOf } from '../../state/read-own.ts';
@@ -105,7 +106,7 @@ async function makeRun(lesson: Lesson, stop: number): Promise<Opened> {
   const { run } = useRunState.getState();
   const own = useChoices.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
   const disposable = own && !hasUserChanges(run);
-  const opened = await openStanding(lesson.title, scenarioOf(lesson, stop), { ask: !own, forLesson: true });
+  const opened = await openLessonRun(lesson, stop, !own);
   // Otherwise each stop would leave a run in the list.
   if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
   return opened;
@@ -149,7 +150,9 @@ export async function goOn(lesson: Lesson): Promise<void> {
   if (phase === 'opening' || phase === 'running') return; // pressed twice
   const next = lesson.stops[stop + 1];
   if (next === undefined) return finish(lesson);
-  if (next.scenario !== undefined) return void (await openStop(lesson, stop + 1));
+  // Engine 3 lacks the `event` condition, which replaying a script needs.
+  const cannotReplay = next.script !== undefined && useRunState.getState().earlierEngine === 3;
+  if (next.scenario !== undefined || cannotReplay) return void (await openStop(lesson, stop + 1));
   way.skips = false;
   if (next.script !== undefined) return replay(lesson);
   const from = left !== null && !isOther(left) ? left : await leave(lesson, next.acts);

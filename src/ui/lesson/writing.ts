@@ -9,6 +9,7 @@ import { parseLesson, type Mistake, type ReadLesson } from '../../lessons/parse-
 import { useChoices } from '../../state/choices.ts';
 import { download } from '../../state/files.ts';
 import { addOwnLesson, UNTITLED } from '../../state/lesson-edits.ts';
+import { engineOfLesson } from '../../state/lesson-engine.ts';
 import { ownLesson, useOwnLessons } from '../../state/own-lessons.ts';
 import { dismissNotice } from '../../state/run-state.ts';
 import { readOwn } from '../../state/read-own.ts';
@@ -43,8 +44,12 @@ export const nameOf = (text: string): string => parseLesson(text).lesson?.id ?? 
 
 export function saveLesson(id: string): void {
   const own = ownLesson(id);
-  if (own !== undefined) download(`${own.name}.md`, withEngineField(own.text), 'text/markdown');
+  if (own !== undefined) void withLessonEngine(id, own.text).then((text) => download(`${own.name}.md`, text, 'text/markdown'));
 }
+
+/** The text to save or share, naming the engine that the lesson runs on. */
+export const withLessonEngine = async (id: string, text: string): Promise<string> =>
+  withEngineField(text, (await engineOfLesson(id)).engine);
 
 /** The stop in whose part of the text the line is; the first where it is above them all. */
 export const stopAt = ({ stopLines }: ReadLesson, line: number): number =>
