@@ -1,6 +1,7 @@
 // Rewrites a scenario for the parser of a frozen engine. Line and step numbers are kept, so its errors point into the user's file.
+import { ok, refuse, type Result } from '../base/result.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import type { Condition } from '../scenario/condition.ts';
+import { parseCondition, printCondition, type Condition } from '../scenario/condition.ts';
 import type { Directive } from '../scenario/directive.ts';
 import { isJson, withoutEngine } from '../scenario/engine-line.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
@@ -27,10 +28,24 @@ export function unsupportedByEngine3({ blocks }: Scenario): string | null {
   for (const { where, directive } of blocks.flatMap((block) => block.steps)) {
     if (!mayHavePattern(directive)) continue;
     const patterns = directive.kind === 'message' ? [directive.pattern] : patternsIn(directive.condition);
-    const found = patterns.find(({ lastSlot, content }) => lastSlot !== undefined || content?.includes(' '));
-    if (found) return `${where}: found “${printPattern(found)}”; engine 3 supports neither slot ranges nor contents of several words.`;
+    const error = unsupportedPattern(where, patterns);
+    if (error !== null) return error;
   }
   return null;
+}
+
+/** Spells a condition so that engine 3 reads all of it, or rejects the condition. */
+export function conditionForEngine3(text: string): Result<string> {
+  const condition = parseCondition(text);
+  if (!condition.ok) return condition;
+  const patterns = patternsIn(condition.value);
+  const error = unsupportedPattern(`“${text}”`, patterns);
+  return error !== null ? refuse(error) : ok(patterns.length === 0 ? text : printCondition(condition.value));
+}
+
+function unsupportedPattern(where: string, patterns: readonly Pattern[]): string | null {
+  const found = patterns.find(({ lastSlot, content }) => lastSlot !== undefined || content?.includes(' '));
+  return found ? `${where}: found “${printPattern(found)}”; engine 3 supports neither slot ranges nor contents of several words.` : null;
 }
 
 function patternsIn(condition: Condition): readonly Pattern[] {
