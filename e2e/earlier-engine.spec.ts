@@ -28,7 +28,7 @@ test('a scenario and a lesson that need an earlier engine run there, with a noti
   await drop(lab, 'old.md', lessonForEngine3());
   await expect(notice).toContainText('Line 22');
   await page.getByRole('button', { name: 'Go on', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'A candidate' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'A candidate', exact: true })).toBeVisible();
   await expect.poll(async () => (await lab.node(2)).role).toBe('candidate');
 
   await page.evaluate(() => {

@@ -107,7 +107,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
     }
   });
 
-  it('scenarios give their original run when they name the engine', async () => {
+  it('scenarios give their original run when they name the engine', { tags: ['slow'] }, async () => {
     for (const source of filesOf(engine, '.txt')) {
       const { course } = (await tracesOf({ ...source, engine })).walk(source);
       expect(must(await chooseEngine([withEngine(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
