@@ -33,9 +33,19 @@ export function cuesOfLesson(lesson: Lesson, stop: number, eventsAtStops?: reado
 }
 
 function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
-  const asked = question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
-  return { ...cue, text: wholeSentences([cue.text, `${title}.`, text, ...asked].join('\n\n'), ABOUT_LIMITS.bookmarkText) };
+  return {
+    ...cue,
+    text: wholeSentences([cue.text, `${title}.`, text, ...questionNotes(question)].join('\n\n'), ABOUT_LIMITS.bookmarkText),
+  };
 }
+
+/** Moves the question into the lecturer's notes, for engine 3, whose bookmarks have no questions. */
+export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
+  return { ...cue, text: wholeSentences([cue.text, ...questionNotes(question)].join('\n\n'), ABOUT_LIMITS.bookmarkText) };
+}
+
+const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
+  question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
 
 function cueAt(lesson: Lesson, stop: number, event: number): Cue {
   const { title, prose, look, question: asked } = lesson.stops[stop]!;

@@ -1,5 +1,5 @@
 // The lesson that is open given as a lecture: its run up to its last stop, with a cue at each. Loaded when a lecture needs it.
-import { cuesOfLesson } from '../lessons/cues-of-lesson.ts';
+import { cuesOfLesson, withQuestionInNotes } from '../lessons/cues-of-lesson.ts';
 import { LESSONS } from '../lessons/index.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lastStops } from '../lessons/script.ts';
@@ -48,7 +48,8 @@ export async function giveLesson({ lesson, stop }: Further): Promise<{ readonly 
   if (!opened.ok) return null;
   await attempt('The lesson has no cues', async () => {
     const { cues } = cuesOfLesson(lesson, stop, await eventsOnEarlierEngine(lesson));
-    for (const cue of cues) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });
+    const supported = useRunState.getState().earlierEngine === 3 ? cues.map(withQuestionInNotes) : cues;
+    for (const cue of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });
   });
   return { further: after(lesson, last) };
 }
