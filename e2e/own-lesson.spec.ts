@@ -131,3 +131,30 @@ test('a file with mistakes opens with them; a run with bookmarks becomes a lesso
   await expect(player.getByRole('heading', { name: 'Another leader' })).toBeVisible();
   await expect.poll(() => lab.digest()).toMatchObject({ event: end.event, digest: end.digest });
 });
+
+test('a Markdown lesson is rendered without comments or remote images, and saved with its engine', async ({ lab, page }) => {
+  await lab.open();
+  const text = [
+    '---\ntags: [paxos]\n---\n# Quorums',
+    '## Three nodes\n\n```scenario\ncluster 3\n```',
+    'It is **chosen**: [paper](https://example.org/p). <!-- private --> ![figure](figure.png)',
+    '1. Prepare\n2. Accept',
+    '| nodes | quorum |\n|---|---|\n| 3 | 2 |',
+    '### Question: How many?\n\n- [ ] One\n- [x] Two <!-- private -->\n  > Right. Either:\n  > - n1 and n2\n  > - n1 and n3',
+  ].join('\n\n');
+  await drop(lab, 'quorums.md', text);
+  const player = page.locator('[data-part="lesson"]');
+  await expect(player.locator('strong')).toHaveText('chosen');
+  await expect(player.getByRole('link', { name: 'paper' })).toHaveAttribute('href', 'https://example.org/p');
+  await expect(player.getByRole('columnheader')).toHaveText(['nodes', 'quorum']);
+  await expect(player.locator('img')).toHaveCount(0);
+  await expect(player).not.toContainText('private');
+  await player.locator('.lesson-option', { hasText: 'Two' }).click();
+  await expect(player.locator('.lesson-reply li')).toHaveText(['n1 and n2', 'n1 and n3']);
+
+  await lab.notice('quorums.md has 1 warning').getByRole('button', { name: 'Edit the lesson' }).click();
+  const drawer = lab.drawer('Write a lesson');
+  await expect(drawer.getByRole('region', { name: 'Warnings' })).toContainText('Line 12. Warning: The image');
+  const saved = await downloaded(lab, () => drawer.getByRole('button', { name: 'Save as a file' }).click());
+  expect(saved.text).toMatch(/^- Engine: \d+$/m);
+});

@@ -18,7 +18,7 @@ const FENCE = /^([\s>]*(?:(?:[-*+]|\d+[.)])\s+)?)(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 /** A comment that starts in the middle of a line cannot extend past one of these lines. */
 const STRUCTURE = /^\s*(#{1,6}\s|```|~~~|[-*+•–—]\s+\[)/;
 /** A code span cannot extend past one of these lines. */
-const PARAGRAPH_BREAK = /^[\s>]*($|#{1,6}\s|```|~~~|[-*+•–—]\s|\||<!--)/;
+const PARAGRAPH_BREAK = /^[\s>]*($|#{1,6}\s|```|~~~|[-*+•–—]\s|\d+[.)]\s|\||<!--)/;
 
 interface Position {
   readonly index: number;

@@ -16,3 +16,9 @@ it('has all that the events name', () => {
   expect(named.size).toBeGreaterThan(30);
   for (const code of named) expect([...rules.keys()]).toContain(code);
 });
+
+it.each(['paxos', 'raft'])('reads the %s rules with CRLF line endings', (protocol) => {
+  const spec = read(`${protocol}/SPEC.md`).replaceAll('\r\n', '\n');
+  expect(rulesIn(spec).size).toBeGreaterThan(10);
+  expect(rulesIn(spec.replaceAll('\n', '\r\n'))).toEqual(rulesIn(spec));
+});

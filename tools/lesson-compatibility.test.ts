@@ -1,0 +1,160 @@
+// Lessons written for release 5eccacf keep their meaning, also after Prettier or another editor has saved them.
+import { readFileSync } from 'node:fs';
+import { format } from 'prettier';
+import { describe, expect, it } from 'vitest';
+import { digestText, printDigest } from '../src/base/digest.ts';
+import { htmlOf, paragraphs } from '../src/handouts/markup.ts';
+import type { Question } from '../src/lessons/lesson.ts';
+import { parseLesson } from '../src/lessons/parse-lesson.ts';
+
+/** Digests of `meaningOf`, computed with the parser and HTML renderer of that release. */
+const RELEASED: Readonly<Record<string, string>> = {
+  'ballots.md': '1869f27f99dc36',
+  'batching.md': '0acd5c4cce4c16',
+  'checkpoints.md': '13b3ea4c0b1254',
+  'elections.md': '01fb15be23e6c2',
+  'gaps.md': '1fcb14661feb9c',
+  'leader-dies.md': '19e7abc5cd4660',
+  'majority.md': '1d27059e6dbf2f',
+  'membership.md': '1fe1b0ded434de',
+  'one-log.md': '00fc44e3bef5d2',
+  'one-value.md': '0a9fb7b26fd9f9',
+  'persist-first.md': '1416430c8766bd',
+  'phantom.md': '12cfede282c8a9',
+  'phase-one.md': '0d5c2bda31ca1c',
+  'race.md': '108cbff9dc1137',
+  'reads.md': '07f3a4ae8cf668',
+  'recovery.md': '134a399bf5bd46',
+  'relatives.md': '05c4e20396d80e',
+  'retries.md': '1eff1fb019372e',
+  'side-by-side.md': '1327aaf04ccb18',
+  'slow-follower.md': '0090a3aae11522',
+  'stability.md': '12a1d33b8cc0cc',
+  'stale-checkpoint.md': '170466a8e51f6e',
+  'sync-bottleneck.md': '0b2a2183310f44',
+};
+
+const rendered = (q: Question | null): unknown =>
+  q && [htmlOf(q.ask), q.answered, q.options.map((o) => [htmlOf(o.text), o.right, paragraphs([o.reply].filter(Boolean))])];
+
+/** The lesson's structure and scenarios, with its text as HTML. */
+function meaningOf(text: string): unknown {
+  const { lesson, mistakes } = parseLesson(text);
+  expect(mistakes).toEqual([]);
+  const { id, title, about, teaches, buildsOn, language, pace, scenario, recall, stops } = lesson!;
+  return [
+    [id, title, about, teaches, buildsOn, language, pace, scenario, recall?.map(rendered)],
+    ...stops.map((s) => [
+      s.id,
+      s.title,
+      s.acts,
+      s.until,
+      s.scenario,
+      s.script,
+      s.pace,
+      paragraphs(s.prose),
+      s.look.map((l) => [l.panel, l.nodes, l.slots, l.clients, htmlOf(l.label)]),
+      rendered(s.question),
+      s.task && [htmlOf(s.task.ask), s.task.goal, htmlOf(s.task.done)],
+    ]),
+  ];
+}
+
+const digestOf = (text: string): string => printDigest(digestText(JSON.stringify(meaningOf(text))));
+const read = (name: string): string =>
+  readFileSync(new URL(`released/engine-4/lessons/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
+
+it.each(Object.entries(RELEASED))('%s keeps its meaning with LF and CRLF', (name, digest) => {
+  expect(digestOf(read(name))).toBe(digest);
+  expect(digestOf(read(name).replaceAll('\n', '\r\n'))).toBe(digest);
+});
+
+const LONG = `${'word '.repeat(23)}slot`;
+const LESSON = `# Title {#name}
+
+Intro.
+
+- Builds on: gaps, race
+- Teaches: P6, Q3
+- Speed: 5 ms a second
+- Language: de
+
+## First {#one}
+
+\`\`\`scenario
+cluster 3
+\`\`\`
+
+A *term* and \`code\`.
+
+${LONG} 1. Then more.
+
+- Speed: 1 s a second
+- Look at log n2 slot 3: a label
+- Try: Send it.
+- Goal: acknowledged x=2*3
+- Done: Good.
+
+### Predict: Which?
+
+- [ ] This
+  > ${LONG} 1. Then more.
+- [x] That
+  > Right. Because.
+
+## Second
+
+\`\`\`scenario
+crash n1
+run until leader
+\`\`\`
+
+### Recall: Again?
+
+- [x] Yes
+  > Right.
+- [ ] No
+`;
+
+describe('forms that the release accepted', () => {
+  it.each<[string, RegExp, string]>([
+    ['fences without a language', /```scenario/g, '```'],
+    ['tilde fences', /```/g, '~~~'],
+    ['indented fences', /^```/gm, '    ```'],
+    ['a shorter closing fence', /```scenario/g, '```` Scenario'],
+    ['two scenario blocks', /crash n1\n/, 'crash n1\n```\n```scenario\n'],
+    ['typographic bullets', /^- /gm, '•\t'],
+    ['dashes as bullets', /^- /gm, '— '],
+    ['asterisks as bullets', /^- /gm, '*   '],
+    ['indented items', /^- /gm, '    - '],
+    ['indented headings', /^##/gm, '\t##'],
+    ['deeper question headings', /^###/gm, '#####'],
+    ['unindented replies', /^ {2}> /gm, '>'],
+    ['replies aligned with the option', /^ {2}>/gm, '      >'],
+    ['blank lines before replies and items', /^( {2}>|-)/gm, '\n$1'],
+    ['no blank lines before headings, items and fences', /\n\n(?=[-#`])/g, '\n'],
+    ['wrapped fields and replies', / (label|it\.|Because)/g, '\n$1'],
+    ['a paragraph wrapped before “1.”', /^(word.*) 1\./m, '$1\n1.'],
+    ['a reply wrapped before “1.”', /(> word.*) 1\./, '$1\n  > 1.'],
+    ['empty brackets', /\[ \] /g, '[]'],
+    ['check marks', /\[x\]/g, '[ ✓ ]'],
+    ['lowercase keywords', /Predict:/, 'predict :'],
+    ['comments between options', /^- \[x/gm, '      <!-- n1 --> n2 -->\n- [x'],
+    ['a commented-out stop', /^## Second/m, '<!--\n## Old\n\n```scenario\ncrash n2\n-->\n## Second'],
+    ['an unclosed comment at the end', /$/, '<!--\n## Draft\n'],
+    ['non-breaking spaces', / /g, '\u00a0'],
+    ['CR line endings', /\n/g, '\r'],
+  ])('%s', (_, pattern, replacement) => {
+    const changed = LESSON.replace(pattern, replacement);
+    expect(changed).not.toBe(LESSON);
+    expect(meaningOf(changed)).toEqual(meaningOf(LESSON));
+  });
+});
+
+it.each([{}, { proseWrap: 'always', printWidth: 40, tabWidth: 4 }, { proseWrap: 'never', useTabs: true }] as const)(
+  'Prettier with %o keeps the meaning',
+  async (options) => {
+    for (const text of [LESSON, read('majority.md')])
+      expect(meaningOf(await format(text, { parser: 'markdown', ...options }))).toEqual(meaningOf(text));
+  },
+);
