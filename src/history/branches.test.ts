@@ -6,6 +6,16 @@ import { drain } from './searching.ts';
 import { act, crash, make, run, straight, twiceForked } from './testing.ts';
 
 describe('branches', () => {
+  it('do not part at an input that differs only in key order', () => {
+    const t = make();
+    run(t, 50);
+    act(t, { kind: 'crash', node: 1 });
+    run(t, 50);
+    const { current } = t;
+    const journal = current.journal.map(({ event, at, input }) => ({ input, at, event }));
+    expect(partingOf(current, Object.create(current, { journal: { value: journal } }) as typeof current)).toBe(current.tipEvent);
+  });
+
   it('acting in the past forks, and the old future is there to go back to', () => {
     const t = make();
     run(t, 2500);

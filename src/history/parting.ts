@@ -1,5 +1,6 @@
 // Where two branches of a run part: below that event they have the same inputs, and so the same events. Questions about journals; whether the
 // events are in fact the same, whoever executes them again sees.
+import { sameJson } from '../base/json.ts';
 import type { EventNumber } from '../base/units.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
 import type { Branch } from './branch.ts';
@@ -14,7 +15,7 @@ export function partingOf(a: Branch, b: Branch): EventNumber {
 // Inherited entries are the ancestors' own; others may still say the same.
 function sameEntry(a: JournalEntry | undefined, b: JournalEntry | undefined): boolean {
   if (a === undefined || b === undefined) return false;
-  return a === b || JSON.stringify(a) === JSON.stringify(b);
+  return sameJson(a, b);
 }
 
 /** What was done in the branch from `event` on, up to its tip. */

@@ -1,5 +1,6 @@
 // A run that begins with a table: what each acceptor has promised and voted for, as an exam or an incident report gives it. `holds` lines are read
 // here, and become disks. A table that no run of the protocol leads to is refused, with the reason.
+import { sameJson } from '../base/json.ts';
 import { YOU, type NodeId, type Slot } from '../base/units.ts';
 import { listNodes } from '../base/words.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../paxos/ballot.ts';
@@ -98,7 +99,7 @@ export function tableOf(disks: readonly (readonly DiskRow[])[]): readonly Held[]
     }
     return promised === null ? [] : [{ node: i + 1, promised, votes }];
   });
-  return JSON.stringify(disksOf(table, disks.length)) === JSON.stringify(disks) ? table : null;
+  return sameJson(disksOf(table, disks.length), disks) ? table : null;
 }
 
 /** What it has promised: a vote is a promise too (A3). */

@@ -48,6 +48,12 @@ describe('a story', () => {
     for (const words of [sayAct(drop), sayWhen(drop)]) expect(words).toContain('AppendEntries for index 1');
   });
 
+  it('gives the same scenario whatever the key order of the journal', () => {
+    const course = readyWorld(WORLDS.find((w) => w.id === 'race')!.text);
+    const reordered = { ...course, journal: course.journal.map(({ event, at, input }) => ({ input, at, event })) };
+    expect(toScenario(reordered, storyOf(course), 'Race')).toEqual({ ok: true, value: expect.not.stringContaining('different time') });
+  });
+
   it('is a scenario that runs', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const course = randomRun(seed);

@@ -1,5 +1,6 @@
 // What was done in a run as a scenario: its cluster, and each act at the condition at which it came. It is run before it is given out, so that it says
 // truly whether it gives the same events.
+import { sameJson } from '../base/json.ts';
 import { refuse, type Result } from '../base/result.ts';
 import { withEngine } from '../scenario/engine-line.ts';
 import { openScenario } from '../scenario/open-scenario.ts';
@@ -15,7 +16,7 @@ export function toScenario({ header, journal, events }: Course, story: Story, ti
   const opened = openScenario(written.value.join('\n'));
   if (!opened.ok) return refuse(`What was done does not run as a scenario. ${opened.error}`);
   const done = journal.filter((e) => e.event < events && story.some((s) => s.event === e.event));
-  const same = JSON.stringify(opened.value.journal) === JSON.stringify(done);
+  const same = sameJson(opened.value.journal, done);
   const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];
   return { ok: true, value: withEngine([...note, ...written.value].join('\n')) };
 }

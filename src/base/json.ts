@@ -1,0 +1,11 @@
+// Compares JSON data by value. Plain JSON.stringify is not enough: key order depends on whether a parser or a schema built the object.
+
+/** A JSON.stringify replacer that sorts the keys of every object. */
+export function sortKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+export const canonicalJson = (value: unknown): string => JSON.stringify(value, sortKeys);
+
+export const sameJson = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
