@@ -134,7 +134,8 @@ async function runOnEarlier(
   return ok({ engine, notice, runs });
 }
 
-function isSafeFallback(walker: Walker): boolean {
+/** Executes the run to its end. Returns false if it violates an invariant with all rules on. */
+export function isSafeFallback(walker: Walker): boolean {
   const history = new ClientHistory();
   while (walker.event < walker.end) history.observe(walker.on()!);
   // Linearizability is checked over the whole history, not at each event.

@@ -1,5 +1,6 @@
 // An assignment: a question and goals, at a moment of a run. It stands in the run itself, as the text of a bookmark at that moment: the question,
 // then lines as a challenge has them. So it goes wherever the run goes: into files, links and the browser's storage.
+import type { TraceFile } from '../trace/version.ts';
 import type { Micros } from '../base/units.ts';
 import { parseCondition } from './condition.ts';
 import { printMicros, readMicros } from './words.ts';
@@ -26,6 +27,13 @@ export function assignmentIn(text: string): Assignment | null {
   }
   return goals.length === 0 ? null : { question: question.join('\n').trim(), goals, by };
 }
+
+/** Whether the trace is an assignment file as the teacher saved it, with no work in it. */
+export const isUntouchedAssignment = ({ run }: TraceFile): boolean =>
+  run.author === '' &&
+  run.notes === '' &&
+  run.branches.length === 1 &&
+  run.bookmarks.some((b) => b.event === run.branches[0]!.tip && assignmentIn(b.text) !== null);
 
 export function printAssignment({ question, goals, by }: Assignment): string {
   const lines = [...goals.map((g) => `goal ${g}`), ...(by === null ? [] : [`by ${printMicros(by)}`])];

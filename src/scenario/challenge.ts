@@ -3,10 +3,13 @@
 import { ok, refuse, type Result } from '../base/result.ts';
 import type { Assignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
+import { parseEngineVersion } from './engine-line.ts';
 import { readMicros } from './words.ts';
 
 export interface ChallengeText extends Assignment {
   readonly title: string;
+  /** The engine that the `engine` line names, or null. */
+  readonly engine: number | null;
   readonly from: Origin;
   /** The line that says so. */
   readonly fromLine: number;
@@ -31,6 +34,7 @@ export function readChallenge(text: string, name: string): Result<ChallengeText>
   let by: number | null = null;
   let from: Origin | null = null;
   let fromLine = 0;
+  let engine: number | null = null;
   for (const [i, line] of lines.entries()) {
     const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/.exec(line) ?? [];
     const where = `${name}, line ${i + 1}`;
@@ -38,7 +42,11 @@ export function readChallenge(text: string, name: string): Result<ChallengeText>
     if (word === 'title') title = rest;
     else if (word === 'about') continue;
     else if (word === 'question') question.push(rest);
-    else if (word === 'from' && rest !== '') {
+    else if (word === 'engine') {
+      if (engine !== null) return refuse(`${where}: found a second engine line; expected only one.`);
+      engine = parseEngineVersion(rest);
+      if (engine === null) return refuse(`${where}: found engine ${rest}; expected a version number, as in engine 4.`);
+    } else if (word === 'from' && rest !== '') {
       fromLine = i + 1;
       from = originOf(rest, lines.slice(i + 1));
       if (from.kind === 'below') break;
@@ -47,10 +55,10 @@ export function readChallenge(text: string, name: string): Result<ChallengeText>
       if (!goal.ok) return refuse(`${where}: ${goal.error}`);
       goals.push(rest);
     } else if (word === 'by' && readMicros(rest) !== null) by = readMicros(rest);
-    else return refuse(`${where}: found ${word} ${rest}; expected title, about, question, from, goal or by with a time.`);
+    else return refuse(`${where}: found ${word} ${rest}; expected title, about, engine, question, from, goal or by with a time.`);
   }
   if (from === null || goals.length === 0) return refuse(`${name} has no ${from === null ? 'from' : 'goal'} line; expected one.`);
-  return ok({ title, question: question.join('\n'), goals, by, from, fromLine });
+  return ok({ title, engine, question: question.join('\n'), goals, by, from, fromLine });
 }
 
 function originOf(named: string, after: readonly string[]): Origin {

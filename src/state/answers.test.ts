@@ -1,6 +1,6 @@
 // Answers in lessons: a file says what it says, and a class is summed up with the wrong ones first.
 import { expect, test } from 'vitest';
-import { isAnswers } from './hand-ins.ts';
+import { isAnswers } from './hand-in-content.ts';
 import { readAnswers, tallyOf, writeAnswers, type Answers } from './answers.ts';
 
 const options = [

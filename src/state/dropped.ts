@@ -1,5 +1,8 @@
 // Everything that a drop brought, with the files in its folders; and whether it looks like the work of a class.
-import { isAnswers, readHandIns } from './hand-ins.ts';
+import { isUntouchedAssignment } from '../scenario/assignment.ts';
+import { readTrace } from '../trace/trace-file.ts';
+import { readHandIns, splitPath, type HandIn } from './hand-ins.ts';
+import { blobSource } from './zip-reader.ts';
 import { pathOf, rememberPath } from './file-paths.ts';
 
 export async function filesOf(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<readonly File[]> {
@@ -31,10 +34,22 @@ async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
   return [file];
 }
 
-/** A run with an assignment among them, or answers to a lesson. */
-export async function holdHandIns(files: readonly File[]): Promise<boolean> {
-  const brought = await Promise.all(files.map(async (f) => ({ path: pathOf(f), bytes: new Uint8Array(await f.arrayBuffer()) })));
-  return readHandIns(brought).some(({ text }) => text !== null && (isAnswers(text) || HAS_GOALS.test(text)));
+export const readFiles = (files: readonly File[]): Promise<readonly HandIn[]> =>
+  readHandIns(files.map((file) => ({ path: pathOf(file), source: blobSource(file) })));
+
+/** Whether the files include a platform's download, a challenge, lesson answers or a run with an assignment. */
+export const holdHandIns = (files: readonly HandIn[]): boolean =>
+  files.some(({ kind, text, studentId }) => studentId !== '' || kind === 'answers' || kind === 'challenge' || HAS_GOALS.test(text ?? ''));
+
+/** Finds an assignment file that the teacher dropped alone, or beside the class's archive or folder. No student can put a file there. */
+export function findTeacherFile(files: readonly HandIn[]): HandIn | undefined {
+  const [file, another] = files.filter(
+    ({ path, studentKey, kind }) => splitPath(path).length === 1 && studentKey === '' && (kind === 'challenge' || kind === 'trace'),
+  );
+  if (file === undefined || another !== undefined) return undefined;
+  if (file.kind === 'challenge') return file;
+  const trace = readTrace(file.text!);
+  return trace.ok && isUntouchedAssignment(trace.value) ? file : undefined;
 }
 
 /** Of a trace: a bookmark whose text has a line `goal …`. */

@@ -34,10 +34,17 @@ const KINDS: readonly Kind[] = [
 /** Characters in which a file shows what it is. */
 const HEAD = 4_000;
 
+function kindOf(bytes: Uint8Array): Kind | undefined {
+  const head = String.fromCharCode(...bytes.subarray(0, HEAD));
+  return KINDS.find((k) => head.startsWith(k.begins) && head.includes(k.holds ?? ''));
+}
+
+/** Names a known format that is not plain text, such as "a PDF", from a file's first bytes. */
+export const binaryKindOf = (bytes: Uint8Array): string | null => kindOf(bytes)?.is ?? null;
+
 /** Why there is no text in a file that begins so; null: there may be one. */
 export function whyNoText(bytes: Uint8Array, name: string): string | null {
-  const head = String.fromCharCode(...bytes.subarray(0, HEAD));
-  const kind = KINDS.find((k) => head.startsWith(k.begins) && head.includes(k.holds ?? ''));
+  const kind = kindOf(bytes);
   return kind === undefined ? null : `${name} is ${kind.is}; expected ${kind.instead}.`;
 }
 

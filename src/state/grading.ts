@@ -1,32 +1,28 @@
 // Hand-ins of a class on the page: read, graded by a worker of their own, and opened one by one. Everything stays in this tab, and goes with it.
 import { create } from 'zustand';
-import { isChallenge } from '../scenario/challenge.ts';
 import type { FromGrading, GradedHandIn, JudgedBy, ToGrading } from '../worker/grading-protocol.ts';
 import { seek } from './actions.ts';
 import { readAnswers, type Answers } from './answers.ts';
 import { closeDialog, openDialog } from './choices.ts';
 import { engine } from './engine.ts';
 import { openTraceFile } from './files.ts';
-import { pathOf } from './file-paths.ts';
-import { isAnswers, readHandIns, type BroughtFile, type HandIn } from './hand-ins.ts';
+import { buildRoster, fileNameOf, mergeHandIns, withDistinctNames } from './hand-in-roster.ts';
+import type { HandIn } from './hand-ins.ts';
 import { useRunState } from './run-state.ts';
 import { SideJob } from './side-job.ts';
 import { makeGradingWorker } from './side-workers.ts';
-
-/** The assignment’s own file, where one was given. */
-interface Given {
-  readonly name: string;
-  readonly text: string;
-}
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
   /** Null: not known yet. */
   readonly assignment: JudgedBy | null;
-  readonly given: Given | null;
-  /** One of the files is no hand-in, but the assignment’s own file. */
-  readonly own: number | null;
-  /** All that are not answers to a lesson; one is known by its place. */
+  /** The assignment file that the teacher chose. */
+  readonly given: HandIn | null;
+  /** The name of the file that defines the assignment; null if the hand-ins define it. */
+  readonly assignmentFile: string | null;
+  /** Files in `handIns` that belong to the assignment and are not graded. */
+  readonly assignmentIds: readonly number[];
+  /** Every file of the class. A file's ID is its index. */
   readonly handIns: readonly HandIn[];
   readonly graded: ReadonlyMap<number, GradedHandIn>;
   readonly answers: readonly Answers[];
@@ -41,7 +37,8 @@ const NOTHING: GradingState = {
   stage: 'idle',
   assignment: null,
   given: null,
-  own: null,
+  assignmentFile: null,
+  assignmentIds: [],
   handIns: [],
   graded: new Map(),
   answers: [],
@@ -52,81 +49,130 @@ const NOTHING: GradingState = {
 
 export const useGrading = create<GradingState>()(() => NOTHING);
 
-/** More files of the same class are added to those that are there; a file that comes again takes the place of the one before. */
-export async function takeHandIns(files: readonly File[]): Promise<void> {
-  openDialog('grades');
+/** Counts the calls of `forgetHandIns`, which also discards files that are still being read. */
+let clearCount = 0;
+
+/** Returns null if the teacher cleared the table meanwhile, or if the reader could not be loaded. */
+async function read(files: readonly File[]): Promise<readonly HandIn[] | null> {
+  const startedAt = clearCount;
   useGrading.setState({ stage: 'reading', error: '' });
-  const brought = await Promise.all(files.map(readFile));
-  const texts = readHandIns(brought);
-  const given = texts.find((h) => h.text !== null && isChallenge(h.text));
-  const fresh = texts.filter((h) => h !== given);
-  const before = useGrading.getState();
-  const read = fresh.map(readHandIn);
-  const answers = read.flatMap((r) => r.answers ?? []);
-  const runs = read.flatMap((r) => r.run ?? []);
-  const paths = new Set(runs.map((h) => h.path));
-  useGrading.setState({
-    ...(given === undefined ? {} : { given: { name: given.path, text: given.text! } }),
-    handIns: [...before.handIns.filter((h) => !paths.has(h.path)), ...runs],
-    answers: [...before.answers.filter((a) => !answers.some((b) => a.author === b.author && a.lesson === b.lesson)), ...answers],
-  });
-  grade();
+  const reader = await import('./dropped.ts').catch(() => fail('The file reader could not be loaded. Check the network connection.'));
+  const handIns = (await reader?.readFiles(files)) ?? null;
+  return startedAt === clearCount ? handIns : null;
 }
 
-/** Grades by this assignment: the file that was given to the students, or a challenge. */
-export async function takeAssignment(file: File): Promise<void> {
-  const [read] = readHandIns([await readFile(file)]);
-  if (read === undefined || read.text === null)
-    return useGrading.setState({ stage: 'failed', error: read?.refusal ?? `${file.name} is empty.` });
-  useGrading.setState({ given: { name: file.name, text: read.text } });
+export async function takeHandIns(files: readonly File[]): Promise<void> {
+  openDialog('grades');
+  const added = await read(files);
+  if (added !== null) await addHandIns(added);
+}
+
+/** Adds files to the class and grades it again. */
+export async function addHandIns(added: readonly HandIn[]): Promise<void> {
+  const { findTeacherFile } = await import('./dropped.ts');
+  openDialog('grades');
+  const found = findTeacherFile(added);
+  // Once the teacher has chosen an assignment, an untouched copy is more likely a student's.
+  add(added, found?.kind === 'trace' && useGrading.getState().given !== null ? undefined : found);
+}
+
+/** Grades against the file that the students got, or against a challenge and the scenario file that it names. */
+export async function takeAssignment(files: readonly File[]): Promise<void> {
+  const added = await read(files);
+  if (added === null) return;
+  const given = added.find(({ kind }) => kind === 'challenge') ?? added.find(({ text }) => text !== null);
+  if (given === undefined) fail(added[0]?.refusal ?? 'No file was chosen.');
+  else add(added, given);
+}
+
+/** Grades against a challenge that came with the hand-ins. */
+export function chooseAsAssignment(id: number): void {
+  add([], useGrading.getState().handIns[id]);
+}
+
+function add(added: readonly HandIn[], given: HandIn | undefined): void {
+  const before = useGrading.getState();
+  const handIns = mergeHandIns(
+    before.handIns,
+    added.filter((file) => file !== given),
+  );
+  const openId = before.open === null ? -1 : handIns.indexOf(before.handIns[before.open.id]!);
+  const open = openId < 0 ? null : { ...before.open!, id: openId };
+  useGrading.setState({ given: given ?? before.given, handIns, answers: answersIn(handIns), open });
   grade();
 }
 
 export function forgetHandIns(): void {
-  job.end();
+  clearCount++;
+  stop();
   useGrading.setState(NOTHING);
 }
 
-async function readFile(file: File): Promise<BroughtFile> {
-  return { path: pathOf(file), bytes: new Uint8Array(await file.arrayBuffer()) };
-}
-
-/** Answers to a lesson, or a run to be judged; or what cannot be read, which stands among the runs with the reason. */
-function readHandIn(handIn: HandIn): { readonly answers?: Answers; readonly run?: HandIn } {
-  const { text, path, student } = handIn;
-  if (text === null || !isAnswers(text)) return { run: handIn };
-  const read = readAnswers(text, path.split('/').at(-1)!);
-  return read.ok
-    ? { answers: { ...read.value, author: read.value.author || student || path } }
-    : { run: { ...handIn, text: null, refusal: read.error } };
+/** A student's last file for a lesson counts. */
+function answersIn(handIns: readonly HandIn[]): readonly Answers[] {
+  const latest = new Map<string, Answers>();
+  for (const [id, { kind, text, path, student, studentKey }] of withDistinctNames(handIns).entries()) {
+    const answers = kind === 'answers' ? readAnswers(text!, path) : null;
+    if (answers?.ok !== true) continue;
+    const { author, lesson } = answers.value;
+    latest.set(JSON.stringify([studentKey || id, author, lesson]), { ...answers.value, author: author || student || path });
+  }
+  return [...latest.values()];
 }
 
 const job = new SideJob<ToGrading, FromGrading>(hear, (why) => fail(`The grading stopped: ${why}.`));
 
-function grade(): void {
+/** Grades reach the store in batches, because each update recomputes the whole table. */
+const BATCH_MS = 500;
+const batch: GradedHandIn[] = [];
+let batchTimer: ReturnType<typeof setTimeout> | undefined;
+
+function flushBatch(): void {
+  clearTimeout(batchTimer);
+  batchTimer = undefined;
+  const added = batch.splice(0).map((result) => [result.id, result] as const);
+  useGrading.setState(({ graded }) => ({ part: 0, graded: new Map([...graded, ...added]) }));
+}
+
+function stop(): void {
   job.end();
+  flushBatch();
+}
+
+function grade(): void {
+  stop();
   const { handIns, given } = useGrading.getState();
-  useGrading.setState({ stage: 'working', assignment: null, own: null, graded: new Map(), part: 0, error: '' });
-  const asked = handIns.flatMap(({ path, text, student }, id) =>
-    text === null ? [] : [{ id, name: path.split('/').at(-1)!, text, student }],
+  const assignmentIds = handIns.flatMap((file, id) => (file === given ? [id] : []));
+  const assignmentFile = given === null ? null : fileNameOf(given.path);
+  useGrading.setState({ stage: 'working', assignment: null, assignmentFile, assignmentIds, graded: new Map(), error: '' });
+  const { submissions } = buildRoster(handIns, assignmentIds);
+  const files = submissions.flatMap(({ id, path, text, kind, studentKey, inArchive }) =>
+    text === null || kind === 'answers' ? [] : [{ id, name: fileNameOf(path), text, student: studentKey, inArchive }],
   );
-  if (asked.length === 0) return useGrading.setState({ stage: 'done' });
-  job.begin(makeGradingWorker, { assignment: given?.text ?? null, handIns: asked });
+  if (files.length === 0 && given === null) return useGrading.setState({ stage: 'done' });
+  job.begin(makeGradingWorker, { assignment: given?.text ?? null, handIns: files });
 }
 
 function hear(message: FromGrading): void {
   switch (message.type) {
     case 'assignment':
-      return useGrading.setState({ assignment: message.assignment, own: message.own });
+      return useGrading.setState(({ assignmentIds, assignmentFile, handIns }) => ({
+        assignment: message.assignment,
+        assignmentIds: [...assignmentIds, ...message.assignmentIds],
+        assignmentFile: message.sourceId === null ? assignmentFile : fileNameOf(handIns[message.sourceId]!.path),
+      }));
     case 'progress':
-      return useGrading.setState({ part: message.done / Math.max(1, message.total) });
+      if (batch.length === 0) useGrading.setState({ part: message.done / Math.max(1, message.total) });
+      return;
     case 'graded':
-      return useGrading.setState(({ graded }) => ({ part: 0, graded: new Map(graded).set(message.graded.id, message.graded) }));
+      batch.push(message.graded);
+      batchTimer ??= setTimeout(flushBatch, BATCH_MS);
+      return;
     case 'done':
-      job.end();
+      stop();
       return useGrading.setState({ stage: 'done' });
     case 'refused':
-      job.end();
+      stop();
       return fail(message.error);
   }
 }
@@ -141,7 +187,7 @@ export async function openHandIn(id: number, event: number | null): Promise<void
   const { text, path } = handIns[id]!;
   if (text === null) return;
   const left = useRunState.getState().run;
-  if (!(await openTraceFile({ name: path.split('/').at(-1)!, text })).ok) return;
+  if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
   // After its answer the page knows the run.
   const { event: tip } = await engine.request('digest');
   await seek(event ?? tip);

@@ -1,30 +1,45 @@
-// Who handed a file in, by the names that learning platforms give to files and folders in the archive of an assignment.
+// Parses the names that learning platforms give to files and folders when a teacher downloads all submissions.
 
-interface Platform {
-  /** Of one part of the path; its first group is the student. */
-  readonly name: RegExp;
+export interface PlatformName {
+  readonly name: string;
+  /** The platform's ID for the student or group. Moodle's default group has none. */
+  readonly id: string;
+  readonly late: boolean;
+  /** Tells students apart, even if an underscore in a Blackboard user name makes `id` ambiguous. */
+  readonly key: string;
 }
 
-const PLATFORMS: readonly Platform[] = [
-  // Moodle: `Ada Lovelace_4711_assignsubmission_file_/run.synod.json`, or without folders `Ada Lovelace_4711_assignsubmission_file_run.synod.json`
-  { name: /^(.+?)_\d+_assignsubmission_[a-z]+(?:_.*)?$/ },
-  // Blackboard: `Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json`
-  { name: /^.+_([^_]+)_attempt_\d{4}(?:-\d{2}){5}(?:[_.].*)?$/ },
+const DISTINCTIVE_PATTERNS: readonly RegExp[] = [
+  // Moodle (mod/assign/classes/downloader.php): `Ada Lovelace_4711_assignsubmission_file`, as a folder or as the prefix of a file.
+  // With anonymous submissions, every name is the site's word for "Participant".
+  /^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]/,
+  // Blackboard: `Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json`. The user name is the ID.
+  /^(?<prefix>.+?_(?<id>(?<name>[^_]+)))_attempt_\d{4}(?:-\d{2}){5}(?:[_.]|$)/,
   // Brightspace: `12345-67890 - Ada Lovelace - Mar 1, 2026 1200 PM`
-  { name: /^\d+(?:-\d+)? - (.+) - [^-]*\d{4}[^-]*(?: - .*)?$/ },
-  // Canvas: `lovelaceada_LATE_12345_67890_run.synod.json`
-  { name: /^([^_]+)(?:_LATE)?_\d+_\d+_.+$/ },
+  /^(?<id>\d+(?:-\d+)?) - (?<name>.+?) - [^-]*\d{4}[^-]*(?: - |$)/,
 ];
 
-/** The student, as the platform writes the name; null where no part of the path says it. */
-export function studentIn(path: string): string | null {
-  for (const part of path.split('/'))
-    for (const { name } of PLATFORMS) {
-      const found = name.exec(part)?.[1]?.trim();
-      if (found !== undefined && found !== '') return found;
-    }
+// Canvas (lib/content_zipper.rb): the student, then `_text.html`, `_link.html` or `_<file ID>_<file name>`.
+const CANVAS_PATTERNS: readonly RegExp[] = [
+  // `LATE_anon_x9YzQ_67890_run.synod.json`
+  /^(?<late>LATE_)?(?<name>anon_(?<id>[A-Za-z\d]+))_(?:\d+_.|(?:text|link)\.html$)/,
+  // `lovelaceada_LATE_12345_67890_run.synod.json`
+  /^(?<name>.+?)(?<late>_LATE|_late)?_(?<id>\d+)_(?:\d+_.|(?:text|link)\.html$)/,
+];
+
+/** File systems allow 255 characters. The limit keeps the patterns fast on longer names in an archive. */
+const MAX_NAME_LENGTH = 500;
+
+function parse(patterns: readonly RegExp[], fileName: string): PlatformName | null {
+  for (const pattern of patterns) {
+    const { name, id = '', late, prefix } = pattern.exec(fileName.slice(0, MAX_NAME_LENGTH).normalize())?.groups ?? {};
+    if (name !== undefined) return { name: name.trim(), id, late: late !== undefined, key: prefix ?? `${name}_${id}` };
+  }
   return null;
 }
 
-/** Canvas says so in the name. */
-export const isLate = (path: string): boolean => /(^|\/)[^_/]+_LATE_\d+_\d+_/.test(path);
+/** Parses a Moodle, Blackboard or Brightspace name. */
+export const parsePlatformName = (fileName: string): PlatformName | null => parse(DISTINCTIVE_PATTERNS, fileName);
+
+/** Ordinary names such as `cs_451_2026_fall.zip` match too, so the caller must check the context. */
+export const parseCanvasName = (fileName: string): PlatformName | null => parse(CANVAS_PATTERNS, fileName);

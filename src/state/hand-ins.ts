@@ -1,122 +1,147 @@
-// Hand-ins as they come: single files, a folder, or the archive that a learning platform gives, with archives in it. Each student’s file as a text, or
-// the sentence why there is none. The page and the command line read them here.
-import { strFromU8, unzipSync, type UnzipFileInfo } from 'fflate';
-import { refuse, type Result } from '../base/result.ts';
-import { isTrace } from '../engines/engine-of.ts';
-import { isChallenge } from '../scenario/challenge.ts';
-import { looksLikeScenario } from '../scenario/looks-like.ts';
-import { textOfFile } from './file-text.ts';
-import { isLate, studentIn } from './hand-in-names.ts';
+// Reads a class's files, folders and archives, for the page and the CLI. Every file yields a result: its text, or the reason it has none.
+import { grouped } from '../base/units.ts';
+import { binaryKindOf } from './file-text.ts';
+import { authorOf, EXPECTED_RUN, readContent, unusable, type Content } from './hand-in-content.ts';
+import { findOwners, type Owner, type PathPart } from './hand-in-owners.ts';
+import { HEAD_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
 
 export interface BroughtFile {
-  /** With the folders that it was in. */
+  /** Includes the folders. */
   readonly path: string;
-  readonly bytes: Uint8Array;
+  readonly source: ByteSource;
+  /** How many leading folders of `path` lie above the file or folder that the teacher selected. */
+  readonly parentFolders?: number;
 }
 
-export interface HandIn {
+export interface HandIn extends Content, Owner {
+  /** An archive appears in the path like a folder. */
   readonly path: string;
-  /** By the platform’s name for the file, or its folder; '' where neither says. */
-  readonly student: string;
-  readonly late: boolean;
-  /** Null where `refusal` says why. */
-  readonly text: string | null;
-  readonly refusal: string;
+  readonly size: number;
+  readonly inArchive: boolean;
+  /** The index of the input file that contained this file. */
+  readonly inputIndex: number;
 }
 
-export const HAND_IN_LIMITS = { files: 2_000, bytes: 256 * 1024 * 1024, depth: 3 } as const;
+const MB = 1_000_000;
+export const HAND_IN_LIMITS = {
+  files: 50_000,
+  archiveDepth: 3,
+  fileBytes: 64 * MB,
+  /** An archive inside another archive is decompressed into memory. */
+  innerArchiveBytes: 1_000 * MB,
+  /** The text of all runs stays in memory. */
+  textBytes: 300 * MB,
+  /** Bounds the time spent on files that are read completely. */
+  readBytes: 8_000 * MB,
+};
+const MAX_PATH_PARTS = 40;
 
-/** Whether it holds what was answered in a lesson. Its fields may stand in any order. */
-export const isAnswers = (text: string): boolean => !isTrace(text) && /^\s*\{[^]*"format"\s*:\s*"synod-answers"/.test(text);
+/** Added by an operating system. `index.html` is separate, because a platform adds one but it may also be a student's only file. */
+const SYSTEM_FILE = /(^|[/\\])(__MACOSX[/\\].*|\.[^/\\]*|~\$[^/\\]*|Thumbs\.db|desktop\.ini)$/i;
 
-/** In the order of their paths. What a student added to a hand-in, or a platform to all of them, is left out. */
-export function readHandIns(brought: readonly BroughtFile[]): readonly HandIn[] {
-  const files = new Unpacking().unpack(brought, 0);
-  const folders = new Set(files.map((f) => folderOf(f.path)));
-  const all = files.map(({ path, bytes, refusal }): HandIn => {
-    // One folder a student, where nothing else says who it is. The folder that holds all files is no student’s.
-    const folder = path.slice(0, path.lastIndexOf('/') + 1);
-    const own = folders.size > 1 && files.some((f) => !f.path.startsWith(folder));
-    const student = studentIn(path) ?? (own ? folderOf(path) : '');
-    const read = refusal === undefined ? readOne(bytes, nameOf(path)) : { ok: false as const, error: refusal };
-    return { path, student, late: isLate(path), text: read.ok ? read.value : null, refusal: read.ok ? '' : read.error };
-  });
-  const answered = new Set(all.filter(isOurs).map((h) => h.student));
-  return all
-    .filter((h) => isOurs(h) || h.student === '' || !answered.has(h.student))
+export const splitPath = (path: string): readonly string[] => path.split(/[/\\]/).filter((name) => name !== '' && name !== '.');
+
+/** Returns the files sorted by path. */
+export async function readHandIns(brought: readonly BroughtFile[], limits = HAND_IN_LIMITS): Promise<readonly HandIn[]> {
+  const reader = new ClassReader(limits);
+  for (const [inputIndex, { path, source, parentFolders }] of brought.entries())
+    await reader.read({ path, parts: partsOf(path, parentFolders), inputIndex, depth: 0 }, source);
+  const { found } = reader;
+  const owners = findOwners(
+    found.map((file) => ({ parts: file.parts, author: authorOf(file), isSystem: file.kind === 'system' && SYSTEM_FILE.test(file.path) })),
+  );
+  return found
+    .map(({ parts: _, depth, ...file }, i): HandIn => ({ ...file, ...owners[i]!, inArchive: depth > 0 }))
     .sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
 }
 
-/** An essay is a text too, and no hand-in. */
-function readOne(bytes: Uint8Array, name: string): Result<string> {
-  const read = textOfFile(bytes, name);
-  if (!read.ok || isTrace(read.value) || isAnswers(read.value) || looksLikeScenario(read.value) || isChallenge(read.value)) return read;
-  return refuse(`${name} is no run of Synod; expected the file that “Hand in” saves.`);
+function partsOf(path: string, parentFolders = 0): readonly PathPart[] {
+  const names = splitPath(path);
+  const folders = names.slice(0, -1).map((name, i): PathPart => ({ name, kind: i < parentFolders ? 'parent' : 'folder' }));
+  return [...folders.slice(0, MAX_PATH_PARTS), { name: names.at(-1) ?? path, kind: 'file' }];
 }
 
-const isOurs = ({ text }: HandIn): boolean => text !== null && (isTrace(text) || isAnswers(text));
-
-const nameOf = (path: string): string => path.split('/').at(-1)!;
-const folderOf = (path: string): string => path.split('/').at(-2) ?? '';
-
-interface Found extends BroughtFile {
-  readonly refusal?: string;
+interface Location {
+  readonly path: string;
+  readonly parts: readonly PathPart[];
+  readonly inputIndex: number;
+  /** The number of archives around the file. */
+  readonly depth: number;
 }
 
-/** What systems and platforms add by themselves. */
-const ADDED = /(^|\/)(__MACOSX\/.*|\.[^/]*|~\$[^/]*|Thumbs\.db|desktop\.ini|index\.html)$/i;
+class ClassReader {
+  readonly found: (Location & Content & { readonly size: number })[] = [];
+  private readonly limits: typeof HAND_IN_LIMITS;
+  private readonly used = { files: 0, textBytes: 0, readBytes: 0 };
 
-class Unpacking {
-  private files = 0;
-  private bytes = 0;
-
-  unpack(brought: readonly BroughtFile[], depth: number): readonly Found[] {
-    return brought.filter((f) => !ADDED.test(f.path)).flatMap((f) => (isArchive(f.bytes) ? this.opened(f, depth) : [f]));
+  constructor(limits: typeof HAND_IN_LIMITS) {
+    this.limits = limits;
   }
 
-  private opened({ path, bytes }: BroughtFile, depth: number): readonly Found[] {
-    const refused = (why: string): readonly Found[] => [{ path, bytes, refusal: `${nameOf(path)} ${why}` }];
-    if (depth === HAND_IN_LIMITS.depth) return refused('has archives within archives; expected the hand-ins themselves.');
-    let tooMuch = false;
-    try {
-      const inside = unzipSync(bytes, {
-        filter: (f) => {
-          const fits = this.mayTake(f);
-          tooMuch ||= !fits;
-          return fits && !f.name.endsWith('/') && !ADDED.test(f.name);
-        },
-      });
-      if (tooMuch) return refused(`holds more than ${HAND_IN_LIMITS.files} files or 256 MB; expected the hand-ins of one class.`);
-      const files = Object.entries(inside).map(([name, content]) => ({ path: `${path}/${plainName(name)}`, bytes: content }));
-      return files.length === 0 ? refused('is an empty archive; expected hand-ins in it.') : this.unpack(files, depth + 1);
-    } catch {
-      return refused('cannot be unpacked: it is damaged, incomplete, or has a password.');
+  async read(location: Location, source: ByteSource): Promise<void> {
+    const { name } = location.parts.at(-1)!;
+    const contents = await this.contentsOf(location, name, source).catch((error: unknown) => {
+      const message = error instanceof Error ? error.message : String(error);
+      return [location.depth > 0 ? damaged(name) : unusable(`${name} cannot be read: ${message.replace(/\.$/, '')}.`)];
+    });
+    for (const content of contents) {
+      const isSystem = content.kind === 'unusable' && (name === 'index.html' || SYSTEM_FILE.test(location.path));
+      const system: Content = { kind: 'system', text: null, refusal: `${name} is a system or index file, not a run.` };
+      this.found.push({ ...location, size: source.size, ...(isSystem ? system : content) });
     }
   }
 
-  private mayTake({ originalSize }: UnzipFileInfo): boolean {
-    this.files++;
-    this.bytes += originalSize;
-    return this.files <= HAND_IN_LIMITS.files && this.bytes <= HAND_IN_LIMITS.bytes;
+  private async contentsOf(location: Location, name: string, source: ByteSource): Promise<readonly Content[]> {
+    const head = await source.read(0, HEAD_BYTES);
+    if (isZip(head)) return this.readArchive(location, name, source);
+    const binaryKind = binaryKindOf(head);
+    if (binaryKind !== null) return [unusable(`${name} is ${binaryKind}; ${EXPECTED_RUN}`)];
+    const refusal = this.checkSize(name, source.size, this.limits.fileBytes);
+    if (refusal !== null) return [refusal];
+    const contents = readContent(source.size <= HEAD_BYTES ? head : await source.read(0, source.size), name);
+    return contents.map((content) =>
+      this.reserve('textBytes', content.text?.length ?? 0) ? content : overLimit(name, `${megabytes(this.limits.textBytes)} of runs`),
+    );
+  }
+
+  /** Adds the archive's files to `found`, or returns the reason that the archive stays closed. */
+  private async readArchive({ path, parts, inputIndex, depth }: Location, name: string, source: ByteSource): Promise<readonly Content[]> {
+    if (depth === this.limits.archiveDepth) return [unusable(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
+    const refusal = depth === 0 ? null : this.checkSize(name, source.size, this.limits.innerArchiveBytes);
+    if (refusal !== null) return [refusal];
+    const archive = await openZip(source).catch(() => null);
+    if (archive === null) return [damaged(name)];
+    const { paths } = archive;
+    if (paths.length === 0) return [unusable(`${name} is an empty archive; expected hand-ins in it.`)];
+    if (isOfficeDocument(name, paths)) return [unusable(`${name} is an Office document; ${EXPECTED_RUN}`)];
+    if (!this.reserve('files', paths.length)) return [overLimit(name, `${grouped(this.limits.files)} files`)];
+    const outer = parts.with(-1, { name, kind: 'archive' });
+    for (const file of archive.files())
+      await this.read(
+        { path: `${path}/${file.path}`, parts: [...outer, ...partsOf(file.path)], inputIndex, depth: depth + 1 },
+        file.source,
+      );
+    return [];
+  }
+
+  private checkSize(name: string, size: number, maxBytes: number): Content | null {
+    if (size > maxBytes) return unusable(`${name} is larger than the limit of ${megabytes(maxBytes)}.`);
+    return this.reserve('readBytes', size) ? null : overLimit(name, `${megabytes(this.limits.readBytes)} of unpacked files`);
+  }
+
+  private reserve(budget: keyof ClassReader['used'], amount: number): boolean {
+    if (this.used[budget] + amount > this.limits[budget]) return false;
+    this.used[budget] += amount;
+    return true;
   }
 }
 
-/** A ZIP file that is no Office document: those are archives too, and are refused as what they are. */
-function isArchive(bytes: Uint8Array): boolean {
-  if (bytes[0] !== 0x50 || bytes[1] !== 0x4b || (bytes[2] !== 3 && bytes[2] !== 5)) return false;
-  const head = strFromU8(bytes.subarray(0, 4_000), true);
-  return !head.includes('[Content_Types].xml') && !head.includes('vnd.oasis.opendocument');
-}
+/** Office documents are ZIP archives with a manifest. */
+const isOfficeDocument = (name: string, paths: readonly string[]): boolean =>
+  !/\.zip$/i.test(name) && (paths.includes('[Content_Types].xml') || paths.includes('mimetype'));
 
-/** The upper half of the code page in which older programs write names (IBM 437), as far as it holds letters. */
-const OLD_LETTERS = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ';
-
-/** A name that was not marked as UTF-8 was read byte by byte: it is UTF-8 all the same, or of the older kind. */
-function plainName(name: string): string {
-  if (!/[\u0080-\u00ff]/.test(name) || /[^\u0000-\u00ff]/.test(name)) return name;
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(Uint8Array.from(name, (c) => c.charCodeAt(0)));
-  } catch {
-    return name.replace(/[\u0080-\u00a5]/g, (c) => OLD_LETTERS[c.charCodeAt(0) - 0x80]!);
-  }
-}
+const megabytes = (bytes: number): string => `${grouped(bytes / MB)} MB`;
+const damaged = (name: string): Content =>
+  unusable(`${name} cannot be unpacked: it is damaged, incomplete, password-protected or compressed with an unsupported method.`);
+const overLimit = (name: string, limit: string): Content =>
+  unusable(`${name} exceeds the limit of ${limit} per class. Grade it separately.`);

@@ -41,10 +41,12 @@ export async function takeDropped({ files, folders }: Omit<Brought, 'text'>): Pr
 
 /** The hand-ins of a class; or what somebody brought by mistake, who is told so, and may mean hand-ins all the same. */
 async function takeMany(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
-  const { filesOf, holdHandIns } = await import('./dropped.ts');
-  const { takeHandIns } = await import('./grading.ts');
+  const { filesOf, holdHandIns, readFiles } = await import('./dropped.ts');
+  const { addHandIns, takeHandIns } = await import('./grading.ts');
   const all = await filesOf(files, folders);
-  if (useChoices.getState().dialog === 'grades' || (await holdHandIns(all))) return takeHandIns(all);
+  if (useChoices.getState().dialog === 'grades') return takeHandIns(all);
+  const read = await readFiles(all);
+  if (holdHandIns(read)) return addHandIns(read);
   const [folder] = folders;
   const what =
     folder !== undefined
@@ -52,7 +54,7 @@ async function takeMany(files: readonly File[], folders: readonly FileSystemDire
       : all.length > 1
         ? `${all.length} files were brought at once, and one run is open at a time.`
         : `${all[0]?.name ?? 'What was brought'} is an archive without hand-ins.`;
-  const action = all.length === 0 ? undefined : { label: 'Grade them as hand-ins', run: () => void takeHandIns(all) };
+  const action = all.length === 0 ? undefined : { label: 'Grade them as hand-ins', run: () => void addHandIns(read) };
   showNotice({ id: 'open', tone: 'error', title: 'Nothing was opened', text: `${what} ${EXPECTED}`, action });
 }
 

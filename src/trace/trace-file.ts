@@ -12,13 +12,18 @@ import { ENGINE_VERSION, FILE_OF_ENGINE, FILE_VERSION, TRACE_FORMAT, type Digest
 export { ENGINE_VERSION, FILE_VERSION, TRACE_FORMAT, type DigestAt, type TraceFile } from './version.ts';
 
 /** The run as a file’s text. Its end line says how many lines there are, so that a reader sees whether one is missing. `engine`: the one that executed it. */
-export function writeTrace(run: Run, digests: ReadonlyMap<number, readonly DigestAt[]>, engine = ENGINE_VERSION): string {
+export function writeTrace(
+  run: Run,
+  digests: ReadonlyMap<number, readonly DigestAt[]>,
+  engine = ENGINE_VERSION,
+  version = FILE_OF_ENGINE[engine] ?? FILE_VERSION,
+): string {
   const { disks } = run.header;
   const { seed, ...config } = run.header.config;
   const { title, author, notes } = run;
   const scripted = scriptedIn(run);
   const about = { title, author, notes, ...(scripted === 0 ? {} : { scripted }) };
-  const lines: object[] = [{ format: TRACE_FORMAT, version: FILE_OF_ENGINE[engine] ?? FILE_VERSION, engine, ...about, seed, config }];
+  const lines: object[] = [{ format: TRACE_FORMAT, version, engine, ...about, seed, config }];
   disks?.forEach((rows, i) => {
     lines.push({ type: 'disk', node: i + 1 });
     for (const row of rows) lines.push({ type: 'row', ...row });

@@ -7,8 +7,17 @@ import type { Grade } from '../engines/engine.ts';
 export interface ToGrading {
   /** The assignment’s own file. Null: what most of the hand-ins say. */
   readonly assignment: string | null;
-  /** `student`: by the learning platform; '': it does not say. */
-  readonly handIns: readonly { readonly id: number; readonly name: string; readonly text: string; readonly student: string }[];
+  readonly handIns: readonly ClassFile[];
+}
+
+/** A run to grade, or a challenge, which is only a candidate for the assignment. */
+export interface ClassFile {
+  readonly id: number;
+  readonly name: string;
+  readonly text: string;
+  /** Equal for the files of one student; '' if the student is unknown. */
+  readonly student: string;
+  readonly inArchive?: boolean;
 }
 
 /** What hand-ins are judged by. */
@@ -39,8 +48,13 @@ export interface GradedHandIn {
 }
 
 export type FromGrading =
-  /** `own`: one of the files is no hand-in, but the assignment’s own file. */
-  | { readonly type: 'assignment'; readonly assignment: JudgedBy; readonly own: number | null }
+  /** `assignmentIds` are files that belong to the assignment and are not graded. `sourceId` is the one that defined it, if any. */
+  | {
+      readonly type: 'assignment';
+      readonly assignment: JudgedBy;
+      readonly assignmentIds: readonly number[];
+      readonly sourceId: number | null;
+    }
   | { readonly type: 'graded'; readonly graded: GradedHandIn }
   /** Of the hand-in at hand, so many events. */
   | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber }

@@ -1,16 +1,17 @@
-// A class graded: what is judged by, then one hand-in after another, told as they come. What the assignment is says its own file; without one, what
-// most of the hand-ins carry, so that one who has changed the goals in theirs does not choose the goals of all.
+// Grades a class in a worker: reports the assignment, then each hand-in's grade.
 import * as v from 'valibot';
-import type { Result } from '../base/result.ts';
+import { canonicalJson } from '../base/json.ts';
 import type { Part } from '../engines/engine.ts';
+import { isChallenge } from '../scenario/challenge.ts';
 import { check } from '../trace/schema.ts';
 import { describeInput } from '../trace/say-input.ts';
 import { courseOf } from '../trace/exports/executed.ts';
 import { readTrace, type TraceFile } from '../trace/trace-file.ts';
+import { chooseAssignment, wordingOf, type ChosenAssignment } from './grading-assignment.ts';
 import type { FromGrading, GradedHandIn, JudgedBy, ToGrading } from './grading-protocol.ts';
-import { isRefused, Refused } from './refused.ts';
+import { isRefused } from './refused.ts';
 import { SerialQueue } from './serial-queue.ts';
-import { assignmentInFile, assignmentOf, isUntouched, type Judged } from './traces/assignment-of.ts';
+import { assignmentInFile, type Judged } from './traces/assignment-of.ts';
 import { Judge } from './traces/judge.ts';
 import type { Beside, BesideDeps } from './serve-beside.ts';
 
@@ -22,7 +23,9 @@ const FIRST_ACTS = 4;
 
 const toGradingSchema = v.object({
   assignment: v.nullable(v.string()),
-  handIns: v.array(v.object({ id: v.number(), name: v.string(), text: v.string(), student: v.string() })),
+  handIns: v.array(
+    v.object({ id: v.number(), name: v.string(), text: v.string(), student: v.string(), inArchive: v.exactOptional(v.boolean()) }),
+  ),
 }) as v.GenericSchema<unknown, ToGrading>;
 
 export const makeGrading = (deps: BesideDeps<FromGrading>): Beside => ({
@@ -33,61 +36,27 @@ export const makeGrading = (deps: BesideDeps<FromGrading>): Beside => ({
 export async function gradeClass(deps: Omit<BesideDeps<FromGrading>, 'failed'>, message: unknown): Promise<void> {
   const asked = check(toGradingSchema, 'The hand-ins', message);
   if (!asked.ok) return deps.post({ type: 'refused', error: asked.error });
-  const { assignment: given, handIns } = asked.value;
-  const own = handIns.find((h) => h.student === '' && isOwnFile(h.text));
-  const by = given ?? own?.text ?? null;
-  const assignment = by === null ? mostCommon(handIns.map((h) => readTrace(h.text))) : open(by);
-  if (!assignment.ok) return deps.post({ type: 'refused', error: assignment.error });
-  deps.post({ type: 'assignment', assignment: judgedBy(assignment.value), own: own?.id ?? null });
-  const judge = new Judge(assignment.value);
+  let chosen: ChosenAssignment;
+  try {
+    chosen = await chooseAssignment(asked.value);
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return deps.post({ type: 'refused', error: error.message });
+  }
+  const { assignment, assignmentIds } = chosen;
+  deps.post({ type: 'assignment', ...chosen, assignment: judgedBy(assignment) });
+  const judge = new Judge(assignment);
   const queue = new SerialQueue(deps);
   const tell = makeTell(deps);
-  for (const { id, name, text } of handIns) {
-    if (id === own?.id) continue;
+  for (const { id, name, text } of asked.value.handIns) {
+    if (assignmentIds.includes(id) || isChallenge(text)) continue;
     const grade = await judge.grade({ name, text }, (work) => queue.drive(work, tell));
     const file = readTrace(text);
-    const told = file.ok ? tellOf(file.value, assignment.value) : NOTHING;
+    const told = file.ok ? tellOf(file.value, assignment) : NOTHING;
     deps.post({ type: 'graded', graded: { id, grade, ...told } });
     await deps.sleep(0);
   }
   deps.post({ type: 'done' });
-}
-
-function notHere(file: string): never {
-  throw new Refused(
-    `The challenge starts from another file, ${file}; expected that text in the same file, after “from below”, or a ready world.`,
-  );
-}
-
-function isOwnFile(text: string): boolean {
-  const file = readTrace(text);
-  return file.ok && isUntouched(file.value);
-}
-
-function open(text: string): Result<Judged> {
-  try {
-    return { ok: true, value: assignmentOf('The assignment', text, notHere) };
-  } catch (error) {
-    if (!isRefused(error)) throw error;
-    return { ok: false, error: error.message };
-  }
-}
-
-/** What two copies of one assignment have in common. */
-const keyOf = (a: Judged): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
-
-function mostCommon(files: readonly Result<TraceFile>[]): Result<Judged> {
-  const counted = new Map<string, { readonly assignment: Judged; count: number }>();
-  for (const file of files) {
-    const assignment = file.ok ? assignmentInFile(file.value) : null;
-    if (assignment === null) continue;
-    const known = counted.get(keyOf(assignment)) ?? { assignment, count: 0 };
-    known.count++;
-    counted.set(keyOf(assignment), known);
-  }
-  const [first] = [...counted.values()].sort((a, b) => b.count - a.count);
-  if (first !== undefined) return { ok: true, value: first.assignment };
-  return { ok: false, error: 'None of these files says which assignment it belongs to. Add the assignment’s own file.' };
 }
 
 const judgedBy = ({ title, question, goals, by }: Judged): JudgedBy => ({ title, question, goals, by });
@@ -104,9 +73,9 @@ function tellOf(file: TraceFile, assignment: Judged): typeof NOTHING {
     protocol: run.header.config.protocol,
     answer: run.notes,
     did: acts.slice(0, MOST_ACTS).map((e) => describeInput(e.input)),
-    acts: acts.length === 0 ? '' : JSON.stringify(acts),
-    firstActs: acts.length <= FIRST_ACTS ? '' : JSON.stringify(acts.slice(0, FIRST_ACTS)),
-    altered: own !== null && keyOf(own) !== keyOf(assignment),
+    acts: acts.length === 0 ? '' : canonicalJson(acts),
+    firstActs: acts.length <= FIRST_ACTS ? '' : canonicalJson(acts.slice(0, FIRST_ACTS)),
+    altered: own !== null && wordingOf(own) !== wordingOf(assignment),
     tip: events,
   };
 }

@@ -1,81 +1,77 @@
 // npm run synod -- grade: hand-ins judged by a challenge, or by an assignment that the page has made. They come as files, as folders, or as the archive
 // of a learning platform. One bad hand-in does not stop the rest.
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import type { Challenge, Grade } from '../../src/engines/engine.ts';
+import { dirname, join, resolve } from 'node:path';
+import type { Grade } from '../../src/engines/engine.ts';
 import { printTime } from '../../src/scenario/terse.ts';
-import { isAnswers, readHandIns, type BroughtFile } from '../../src/state/hand-ins.ts';
+import { buildRoster, fileNameOf } from '../../src/state/hand-in-roster.ts';
+import type { HandIn } from '../../src/state/hand-ins.ts';
 import { legible } from '../../src/trace/legible.ts';
-import { isRefused, Refused } from '../../src/worker/refused.ts';
-import { assignmentOf, type Judged } from '../../src/worker/traces/assignment-of.ts';
-import { Judge } from '../../src/worker/traces/judge.ts';
+import { loadAssignment, type Judged } from '../../src/worker/traces/assignment-of.ts';
+import { Judge, refusedGrade } from '../../src/worker/traces/judge.ts';
 import { EXIT, type Exit, type Options } from './command-line.ts';
-import { readText, scenarioText, sourceOf } from './files.ts';
-import { paced, type Pace } from './pace.ts';
+import { readText, scenarioText } from './files.ts';
+import { placeholder, readArguments } from './grade-files.ts';
+import { paced } from './pace.ts';
 import { done } from './working.ts';
 
-interface Graded extends Grade {
+interface Graded extends Grade, Pick<HandIn, 'student' | 'studentId' | 'late'> {
   readonly trace: string;
-  /** As the learning platform names who handed it in; '' where it does not. */
-  readonly student: string;
 }
 
-/** What is judged, or why it cannot be. */
-interface Given {
-  readonly trace: string;
-  readonly student: string;
-  readonly read: () => string;
+interface OtherFile extends Pick<HandIn, 'student' | 'studentId'> {
+  readonly file: string;
+  readonly why: string;
 }
 
 export async function gradeCommand({ files, json, progress }: Options): Promise<Exit> {
-  const [name, ...traces] = files;
-  const challenge = judgedBy(name!);
+  const [name, ...names] = files as [string, ...string[]];
+  const assignmentPaths = [resolve(name)];
+  const challenge = await loadAssignment(name, readText(name), (file) => {
+    const path = name === '-' ? file : join(dirname(name), file);
+    assignmentPaths.push(resolve(path));
+    return scenarioText(path);
+  });
   const judge = new Judge(challenge);
+  const { rows, otherFiles } = await readClass(names, assignmentPaths);
   const grades: Graded[] = [];
-  for (const given of traces.flatMap(givenAs))
-    grades.push(await paced(given.trace, progress, (pace) => grade(challenge, judge, given, pace)));
-  if (!json) process.stdout.write(legible(table(challenge, grades)));
-  process.stdout.write(`${JSON.stringify({ challenge: challenge.title, grades })}\n`);
+  for (const { path, student, studentId, late, text, refusal } of rows) {
+    const grade =
+      text === null || refusal !== ''
+        ? refusedGrade(challenge, refusal)
+        : await paced(path, progress, (pace) => judge.grade({ name: fileNameOf(path), text }, (work) => done(work, pace)));
+    grades.push({ trace: path, student, ...grade, studentId, late });
+  }
+  if (!json) process.stdout.write(legible(table(challenge, grades) + listOtherFiles(otherFiles)));
+  process.stdout.write(`${JSON.stringify({ challenge: challenge.title, grades, otherFiles })}\n`);
   return grades.every((g) => g.verdict === 'passed') ? EXIT.done : EXIT.found;
 }
 
-/** A challenge may start from a file beside it. */
-const judgedBy = (name: string): Judged =>
-  assignmentOf(name, readText(name), (file) => scenarioText(name === '-' ? file : join(dirname(name), file)));
-
-/** A folder or an archive is all the hand-ins in it; anything else one trace. */
-function givenAs(name: string): readonly Given[] {
-  const brought = name.startsWith('world:') || name === '-' ? null : filesOf(name);
-  if (brought === null) return [{ trace: name, student: '', read: () => sourceOf(name).text }];
-  const handIns = readHandIns(brought).filter((h) => h.text === null || !isAnswers(h.text));
-  if (handIns.length === 0) return [{ trace: name, student: '', read: () => refuse(`${name} holds no hand-ins.`) }];
-  return handIns.map(({ path, student, text, refusal }) => ({ trace: path, student, read: () => text ?? refuse(refusal) }));
-}
-
-const refuse = (why: string): never => {
-  throw new Refused(why);
-};
-
-/** Null: it is one file, whatever is in it. */
-function filesOf(name: string): readonly BroughtFile[] | null {
-  const kind = statSync(name, { throwIfNoEntry: false });
-  if (kind?.isDirectory() === true)
-    return readdirSync(name, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => join(entry.parentPath, entry.name))
-      .map((path) => ({ path, bytes: readFileSync(path) }));
-  return kind?.isFile() === true && /\.zip$/i.test(name) ? [{ path: name, bytes: readFileSync(name) }] : null;
-}
-
-async function grade(challenge: Challenge, judge: Judge, { trace, student, read }: Given, pace: Pace): Promise<Graded> {
-  try {
-    return { trace, student, ...(await judge.grade({ name: trace, text: read() }, (work) => done(work, pace))) };
-  } catch (error) {
-    if (!isRefused(error)) throw error;
-    const goals = challenge.goals.map((goal) => ({ goal, event: null, at: null }));
-    return { trace, student, author: '', verdict: 'refused', acts: 0, goals, why: error.message };
+/** Every argument gets at least one row, in order, because scripts match rows to arguments. */
+async function readClass(
+  names: readonly string[],
+  assignmentPaths: readonly string[],
+): Promise<{ readonly rows: readonly HandIn[]; readonly otherFiles: readonly OtherFile[] }> {
+  const files = await readArguments(names);
+  const assignmentIds = files.flatMap(({ path, isNamed }, id) => (!isNamed && assignmentPaths.includes(resolve(path)) ? [id] : []));
+  const roster = buildRoster(files, assignmentIds);
+  const rows = names.map((): HandIn[] => []);
+  const otherFiles: OtherFile[] = [];
+  for (const row of roster.submissions) rows[files[row.id]!.argument]!.push(row);
+  for (const { id, path, student, studentId, refusal } of roster.otherFiles) {
+    const file = files[id]!;
+    if (file.isNamed) rows[file.argument]!.push({ ...file, student });
+    else otherFiles.push({ file: path, student, studentId, why: refusal });
   }
+  return {
+    rows: names.flatMap((name, i) => (rows[i]!.length > 0 ? rows[i]! : [placeholder(name, `${name} holds no hand-ins.`)])),
+    otherFiles,
+  };
 }
+
+const oneLine = (text: string): string => text.replaceAll('\n', ' ');
+
+const listOtherFiles = (files: readonly OtherFile[]): string =>
+  files.length === 0 ? '' : `\nOther files, not graded:\n${files.map(({ file, why }) => `${oneLine(`${file}  ${why}`)}\n`).join('')}`;
 
 function table({ title }: Judged, grades: readonly Graded[]): string {
   const width = Math.max(5, ...grades.map((g) => g.trace.length));
@@ -86,5 +82,5 @@ function table({ title }: Judged, grades: readonly Graded[]): string {
     const time = g.verdict === 'passed' ? printTime(last) : '–';
     return `${g.trace.padEnd(width)}${by(g.author)}  ${g.verdict.padEnd(7)}  ${String(g.acts).padStart(4)}  ${time.padStart(10)}  ${g.why}`;
   });
-  return `${[title, `${'trace'.padEnd(width)}${by('author')}  verdict  acts          ms  why`, ...rows].join('\n')}\n`;
+  return `${[title, `${'trace'.padEnd(width)}${by('author')}  verdict  acts          ms  why`, ...rows.map(oneLine)].join('\n')}\n`;
 }

@@ -6,7 +6,7 @@ import { Button } from '../kit/Button.tsx';
 interface FilePickerProps {
   readonly label: string;
   readonly icon: LucideIcon;
-  readonly what: 'file' | 'files' | 'folder';
+  readonly what: 'files' | 'folder';
   readonly onFiles: (files: readonly File[]) => void;
 }
 

@@ -5,6 +5,7 @@ import { ClipboardCheck } from 'lucide-react';
 import { plural } from '../../base/words.ts';
 import { closeDialog } from '../../state/choices.ts';
 import { useGrading } from '../../state/grading.ts';
+import { buildRoster } from '../../state/hand-in-roster.ts';
 import type { JudgedBy } from '../../worker/grading-protocol.ts';
 import { Dialog } from '../kit/Dialog.tsx';
 import { EmptyState } from '../kit/EmptyState.tsx';
@@ -12,12 +13,13 @@ import { Segmented } from '../kit/Segmented.tsx';
 import { ChooseHandIns, GradesFoot } from './GradesFoot.tsx';
 import { GradesTable } from './GradesTable.tsx';
 import { LessonTallies } from './LessonTallies.tsx';
+import { OtherFiles } from './OtherFiles.tsx';
 import { refusalOf, rowsOf, type Row } from './rows.ts';
 import { WrittenAnswers } from './WrittenAnswers.tsx';
 import './homework.css';
 import './grades.css';
 
-type View = 'table' | 'answers' | 'lessons';
+type View = 'table' | 'answers' | 'lessons' | 'files';
 
 interface ViewOption {
   readonly value: View;
@@ -28,12 +30,14 @@ interface ViewOption {
 export function GradesDialog() {
   const grading = useGrading();
   const rows = rowsOf(grading);
+  const { otherFiles } = buildRoster(grading.handIns, grading.assignmentIds);
   const written = rows.filter((r) => (r.graded?.answer ?? '') !== '');
   const [chosen, setView] = useState<View>('table');
   const views: readonly ViewOption[] = [
     { value: 'table', label: `Students and goals (${rows.length})`, there: rows.length > 0 },
     { value: 'answers', label: `Written answers (${written.length})`, there: written.length > 0 },
     { value: 'lessons', label: `Answers in lessons (${grading.answers.length})`, there: grading.answers.length > 0 },
+    { value: 'files', label: `Other files (${otherFiles.length})`, there: otherFiles.length > 0 },
   ];
   const there = views.filter((v) => v.there);
   const view = (there.find((v) => v.value === chosen) ?? there[0])?.value ?? null;
@@ -60,6 +64,7 @@ export function GradesDialog() {
           )}
           {view === 'table' && <GradesTable rows={rows} goals={grading.assignment?.goals ?? []} open={grading.open?.id ?? null} />}
           {view === 'answers' && <WrittenAnswers rows={written} question={grading.assignment?.question ?? ''} />}
+          {view === 'files' && <OtherFiles files={otherFiles} />}
           {view === 'lessons' && <LessonTallies answers={grading.answers} />}
         </div>
       )}
@@ -88,22 +93,19 @@ function Nothing() {
 }
 
 function About({ assignment, rows }: { readonly assignment: JudgedBy; readonly rows: readonly Row[] }) {
-  const given = useGrading((g) => g.given !== null || g.own !== null);
+  const file = useGrading((g) => g.assignmentFile);
   const passed = rows.filter((r) => r.graded?.grade.verdict === 'passed').length;
   const refused = rows.filter((r) => refusalOf(r) !== '').length;
   return (
     <div className="grades-about">
       <h3>{assignment.title}</h3>
       <p>
-        {passed} of {rows.length - refused} reached every goal.{refused > 0 && ` ${plural(refused, 'file')} cannot be graded.`}
-        {!given && (
-          <>
-            {' '}
-            <span className="kit-sentence">
-              The goals are those that most files carry. Add your own assignment file to be sure of them.
-            </span>
-          </>
-        )}
+        {passed} of {rows.length - refused} reached every goal.{refused > 0 && ` ${plural(refused, 'file')} cannot be graded.`}{' '}
+        <span className="kit-sentence">
+          {file === null
+            ? 'The goals are those that most files carry. Add your own assignment file to be sure of them.'
+            : `Graded against ${file}.`}
+        </span>
       </p>
     </div>
   );

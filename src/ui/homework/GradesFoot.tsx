@@ -6,8 +6,8 @@ import { Button } from '../kit/Button.tsx';
 import { Status } from '../kit/Status.tsx';
 import type { Decimals } from '../kit/csv.ts';
 import { FilePicker } from './FilePicker.tsx';
-import { gradesCsv, talliesCsv } from './grades-csv.ts';
-import type { Row } from './rows.ts';
+import { gradesCsv, MAX_CSV_NAMES, talliesCsv } from './grades-csv.ts';
+import { rowsOf, type Row } from './rows.ts';
 
 interface GradesFootProps {
   readonly grading: GradingState;
@@ -18,34 +18,25 @@ interface GradesFootProps {
 
 export function GradesFoot({ grading, rows, lessons }: GradesFootProps) {
   const { stage, assignment, answers } = grading;
+  const busy = stage === 'reading' || stage === 'working';
   const save = (decimals: Decimals): void =>
     lessons
       ? download('answers.csv', talliesCsv(answers, decimals), 'text/csv')
-      : download('grades.csv', gradesCsv(rows, assignment!, decimals), 'text/csv');
+      : download('grades.csv', gradesCsv(rowsOf(grading, MAX_CSV_NAMES), assignment!, decimals), 'text/csv');
   return (
     <>
-      <Progress grading={grading} />
+      <Progress grading={grading} rows={rows} />
       <Button icon={Trash2} look="quiet" tooltip="Forget these hand-ins; your files stay as they are" onClick={forgetHandIns}>
         Clear
       </Button>
       <ChooseHandIns />
-      <FilePicker
-        label="Your assignment file"
-        icon={ClipboardCheck}
-        what="file"
-        onFiles={([file]) => file !== undefined && void takeAssignment(file)}
-      />
+      <FilePicker label="Your assignment file" icon={ClipboardCheck} what="files" onFiles={(files) => void takeAssignment(files)} />
       {(lessons || (assignment !== null && rows.length > 0)) && (
         <>
-          <Button icon={Download} look="primary" disabled={stage === 'working'} onClick={() => save('1.5')}>
+          <Button icon={Download} look="primary" disabled={busy} onClick={() => save('1.5')}>
             Save as CSV
           </Button>
-          <Button
-            icon={Download}
-            disabled={stage === 'working'}
-            tooltip="For spreadsheets that write one and a half as 1,5"
-            onClick={() => save('1,5')}
-          >
+          <Button icon={Download} disabled={busy} tooltip="For spreadsheets that write one and a half as 1,5" onClick={() => save('1,5')}>
             CSV with 1,5
           </Button>
         </>
@@ -54,15 +45,16 @@ export function GradesFoot({ grading, rows, lessons }: GradesFootProps) {
   );
 }
 
-function Progress({ grading: { stage, graded, part, handIns } }: Pick<GradesFootProps, 'grading'>) {
+function Progress({ grading: { stage, graded, part }, rows }: Pick<GradesFootProps, 'grading' | 'rows'>) {
   if (stage === 'reading') return <Status className="grades-state">Reading the files.</Status>;
   if (stage !== 'working') return null;
+  const total = rows.filter(({ refusal }) => refusal === '').length;
   return (
     <div className="grades-state">
       <Status progress>
-        {graded.size} of {handIns.length} graded.
+        {graded.size} of {total} graded.
       </Status>
-      <progress aria-label="Progress" value={graded.size + part} max={handIns.length} />
+      <progress aria-label="Progress" value={graded.size + part} max={total} />
     </div>
   );
 }

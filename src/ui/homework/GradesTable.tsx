@@ -1,8 +1,12 @@
 // Students and goals: a cell says when a goal was reached, and opens that moment; where it was not, the end of the run.
+import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
 import { formatTime } from '../../base/units.ts';
-import { openHandIn } from '../../state/grading.ts';
+import { plural } from '../../base/words.ts';
+import { chooseAsAssignment, openHandIn } from '../../state/grading.ts';
+import { fileNameOf } from '../../state/hand-in-roster.ts';
 import type { GradedHandIn } from '../../worker/grading-protocol.ts';
+import { Button } from '../kit/Button.tsx';
 import { Tooltip } from '../kit/Tooltip.tsx';
 import { goalsOfClass } from './goal-words.ts';
 import { refusalOf, type Row } from './rows.ts';
@@ -28,29 +32,48 @@ export function GradesTable({ rows, goals, open }: TableProps) {
                 {goal}
               </th>
             ))}
+            {said.length === 0 && <th scope="col">Result</th>}
             <th scope="col">Acts</th>
             <th scope="col">To note</th>
           </tr>
         </thead>
         <tbody>
           {rows.map((row) => (
-            <tr key={row.id} data-looked={row.id === open || undefined} data-verdict={row.graded?.grade.verdict}>
-              <th scope="row">
-                {row.name}
-                {row.author !== '' && <small>the file says {row.author}</small>}
-              </th>
-              <Cells row={row} goals={said} />
-              <td>{row.graded === null ? '' : <Acts graded={row.graded} />}</td>
-              <td className="grades-note">
-                <Notes row={row} />
-              </td>
-            </tr>
+            <TableRow key={row.id} row={row} goals={said} isOpen={row.id === open} />
           ))}
         </tbody>
       </table>
     </div>
   );
 }
+
+interface RowProps {
+  readonly row: Row;
+  readonly goals: readonly string[];
+  readonly isOpen: boolean;
+}
+
+/** Rows are rebuilt with each batch of grades, so they are compared by value. A grade keeps its identity. */
+function sameProps(a: RowProps, b: RowProps): boolean {
+  const key = ({ row, goals, isOpen }: RowProps): string => JSON.stringify([{ ...row, graded: null }, goals, isOpen]);
+  return a.row.graded === b.row.graded && key(a) === key(b);
+}
+
+const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
+  return (
+    <tr data-looked={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
+      <th scope="row" title={row.path}>
+        {row.name}
+        {row.author !== '' && <small>the file says {row.author}</small>}
+      </th>
+      <Cells row={row} goals={goals} />
+      <td>{row.graded === null ? '' : <Acts graded={row.graded} />}</td>
+      <td className="grades-note">
+        <Notes row={row} />
+      </td>
+    </tr>
+  );
+}, sameProps);
 
 function Cells({ row, goals }: { readonly row: Row; readonly goals: readonly string[] }) {
   const { graded } = row;
@@ -61,6 +84,7 @@ function Cells({ row, goals }: { readonly row: Row; readonly goals: readonly str
         {why}
       </td>
     );
+  if (goals.length === 0) return <td>Not graded yet</td>;
   return goals.map((goal, i) => {
     const reached = graded?.grade.goals[i];
     return (
@@ -104,7 +128,8 @@ function Acts({ graded: { did, grade } }: { readonly graded: GradedHandIn }) {
   );
 }
 
-function Notes({ row: { sameRun, sameStart, sameAnswer, late, graded } }: { readonly row: Row }) {
+function Notes({ row }: { readonly row: Row }) {
+  const { sameRun, sameStart, sameAnswer, late, graded, otherFiles } = row;
   return (
     <>
       {sameRun.length > 0 && (
@@ -125,6 +150,15 @@ function Notes({ row: { sameRun, sameStart, sameAnswer, late, graded } }: { read
       )}
       {graded?.altered === true && <span>Its copy of the assignment was changed.</span>}
       {late && <span>Late.</span>}
+      {otherFiles.length > 0 && (
+        <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : plural(otherFiles.length, 'other file')}.</span>
+      )}
+      {row.sharesName && <small className="grades-file">{row.path}</small>}
+      {row.mayBeAssignment && (
+        <Button size="sm" onClick={() => chooseAsAssignment(row.id)}>
+          Use as the assignment
+        </Button>
+      )}
     </>
   );
 }

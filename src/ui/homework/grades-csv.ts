@@ -8,9 +8,22 @@ import type { Row } from './rows.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
+/** Keeps a list of similar hand-ins small enough for a spreadsheet cell. */
+export const MAX_CSV_NAMES = 300;
+
 export function gradesCsv(rows: readonly Row[], { goals }: JudgedBy, decimals: Decimals): string {
   const head = ['student', 'name in the file', 'file', 'late', 'verdict', 'goals reached', 'goals'];
-  const tail = ['acts', 'same run as', 'same first acts as', 'same answer as', 'assignment changed', 'written answer', 'why'];
+  const tail = [
+    'acts',
+    'same run as',
+    'same first acts as',
+    'same answer as',
+    'assignment changed',
+    'written answer',
+    'why',
+    'student ID',
+    'other files',
+  ];
   const millis = (at: number | null | undefined): number | null => (at === null || at === undefined ? null : at / 1000);
   const lines = rows.map(({ graded, ...r }) => {
     const reached = graded?.grade.goals ?? [];
@@ -30,6 +43,8 @@ export function gradesCsv(rows: readonly Row[], { goals }: JudgedBy, decimals: D
       graded?.altered === true ? 'yes' : '',
       graded?.answer ?? '',
       graded?.grade.why ?? r.refusal,
+      r.studentId,
+      r.otherFiles.join(', '),
     ];
   });
   return csvText([[...head, ...goalsOfClass(goals, rows).map((g) => `${g} (ms)`), ...tail], ...lines], decimals);

@@ -1,5 +1,6 @@
 // The table of a class: whose hand-in it is, which are alike, and all of it for spreadsheets.
 import { describe, expect, it } from 'vitest';
+import type { HandIn } from '../../state/hand-ins.ts';
 import type { GradedHandIn } from '../../worker/grading-protocol.ts';
 import { gradesCsv, talliesCsv } from './grades-csv.ts';
 import { refusalOf, rowsOf, type Row } from './rows.ts';
@@ -17,14 +18,26 @@ const graded = (id: number, author: string, acts: string, firstActs: string, ans
   altered: false,
   tip: 400,
 });
-const file = (path: string, student = '') => ({ path, student, late: false, text: '{}', refusal: '' });
+const file = (path: string, student = ''): HandIn => ({
+  path,
+  student,
+  studentKey: student,
+  studentId: '',
+  kind: 'trace',
+  size: 2,
+  inArchive: false,
+  inputIndex: 0,
+  late: false,
+  text: '{}',
+  refusal: '',
+});
 
 const rows = rowsOf({
   handIns: [
     file('a.synod.json', 'lovelaceada'),
     file('b.synod.json'),
     file('c.synod.json', 'Cem Kaya'),
-    { ...file('d.pdf', 'Dana Öz'), text: null, refusal: 'd.pdf is a PDF.' },
+    { ...file('d.pdf', 'Dana Öz'), kind: 'unusable', text: null, refusal: 'd.pdf is a PDF.' },
     file('assignment.synod.json'),
   ],
   graded: new Map([
@@ -32,7 +45,7 @@ const rows = rowsOf({
     [1, graded(1, 'Ben Müller', 'abcde', 'abcd', 'No.')],
     [2, graded(2, 'Ada Lovelace', 'abcdx', 'abcd', ANSWER.toUpperCase())],
   ]),
-  own: 4,
+  assignmentIds: [4],
 });
 const row = (name: string): Row => rows.find((r) => r.name === name)!;
 
@@ -49,6 +62,18 @@ describe('the rows of a class', () => {
     expect(row('Cem Kaya')).toMatchObject({ sameRun: [], sameStart: ['lovelaceada', 'Ben Müller'], sameAnswer: ['lovelaceada'] });
     expect(row('Dana Öz')).toMatchObject({ sameRun: [], sameStart: [], sameAnswer: [] });
   });
+
+  it('shorten long lists of identical runs, and never name the student’s own second file', () => {
+    const handIns = Array.from({ length: 9 }, (_, i) => file(`${i}.json`, `S${i % 8}`));
+    const [first] = rowsOf({ handIns, graded: new Map(handIns.map((_, i) => [i, graded(i, '', 'abcde', 'abcd')])), assignmentIds: [] });
+    expect(first).toMatchObject({ sameRun: ['S1', 'S2', 'S3', 'S4', 'S5', 'and 2 more'], sameStart: [], sharesName: true });
+  });
+
+  it('keep the released CSV columns in place', () =>
+    expect(gradesCsv(rows, JUDGED_BY, '1.5').split('\n')[0]).toBe(
+      '\uFEFFstudent,name in the file,file,late,verdict,goals reached,goals,Slot 8 is filled with a no-op (ms),' +
+        'acts,same run as,same first acts as,same answer as,assignment changed,written answer,why,student ID,other files',
+    ));
 
   it('go into spreadsheets of both kinds', () => {
     const lines = gradesCsv(rows, JUDGED_BY, '1,5').split('\n');

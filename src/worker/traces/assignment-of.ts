@@ -1,16 +1,31 @@
 // What hand-ins are judged by: the assignment that a run carries (the file that was given to students, or a hand-in, which still has it), or a challenge,
 // a text of its own.
+import { chooseEngine, unknownEngineError } from '../../engines/choose-engine.ts';
 import { isTrace } from '../../engines/engine-of.ts';
 import type { Challenge } from '../../engines/engine.ts';
 import { assignmentIn, type Assignment } from '../../scenario/assignment.ts';
 import { readChallenge, type Origin } from '../../scenario/challenge.ts';
-import { openScenario } from '../../scenario/open-scenario.ts';
+import { namedEngine, withEngine } from '../../scenario/engine-line.ts';
 import { worldText } from '../../scenario/worlds.ts';
 import { cutRun } from '../../trace/cut.ts';
-import { readTrace, writeTrace, type TraceFile } from '../../trace/trace-file.ts';
+import { FILE_VERSION, readTrace, writeTrace, type TraceFile } from '../../trace/trace-file.ts';
 import { Refused } from '../refused.ts';
 
-export type Judged = Challenge & Assignment & { readonly title: string };
+export interface Judged extends Challenge, Assignment {
+  readonly title: string;
+  /** The engine that a challenge or its scenario names, or null. */
+  readonly engine: number | null;
+}
+
+/** Like `assignmentOf`, and also checks that an engine can run the challenge's scenario. @throws Refused */
+export async function loadAssignment(name: string, text: string, other: (file: string) => string): Promise<Judged> {
+  const assignment = assignmentOf(name, text, other);
+  const { scenario, world, engine } = assignment;
+  if (isTrace(scenario) || world !== null) return assignment;
+  const { fromLine } = must(readChallenge(text, name));
+  must(await chooseEngine([engine === null ? scenario : withEngine(scenario, engine)]), `${name}, line ${fromLine}: `);
+  return assignment;
+}
 
 /** `other`: the text of a file that a challenge names. @throws Refused with the line that is wrong */
 export function assignmentOf(name: string, text: string, other: (file: string) => string): Judged {
@@ -25,23 +40,28 @@ export function assignmentInFile({ run, engine }: TraceFile): Judged | null {
   for (const { branch, event, title, text } of run.bookmarks) {
     const found = assignmentIn(text);
     if (found === null) continue;
-    return { title, ...found, scenario: writeTrace(cutRun(run, branch, event), new Map(), engine), world: null };
+    // Reading upgraded the run to the current file version, whichever engine made it.
+    return {
+      title,
+      ...found,
+      scenario: writeTrace(cutRun(run, branch, event), new Map(), engine, FILE_VERSION),
+      world: null,
+      engine: null,
+    };
   }
   return null;
 }
 
-/** Nobody has worked at it: the file that was given to the students. */
-export const isUntouched = ({ run }: TraceFile): boolean =>
-  run.author === '' &&
-  run.notes === '' &&
-  run.branches.length === 1 &&
-  run.bookmarks.some((b) => b.event === run.branches[0]!.tip && assignmentIn(b.text) !== null);
-
 function challengeOf(name: string, text: string, other: (file: string) => string): Judged {
-  const { title, question, goals, by, from, fromLine } = must(readChallenge(text, name));
+  const { title, question, goals, by, from, fromLine, engine: named } = must(readChallenge(text, name));
   const scenario = startOf(from, other);
-  if (!isTrace(scenario)) must(openScenario(scenario), `${name}, line ${fromLine}: `);
-  return { title: title === '' ? name : title, question, goals, by, scenario, world: from.kind === 'world' ? from.id : null };
+  const inScenario = isTrace(scenario) || from.kind === 'world' ? null : namedEngine(scenario);
+  const engine = named ?? inScenario;
+  if (inScenario !== null && inScenario !== engine)
+    throw new Refused(`${name}, line ${fromLine}: the scenario names engine ${inScenario}; expected the challenge’s engine ${engine}.`);
+  const unknown = engine === null ? null : unknownEngineError(engine);
+  if (unknown !== null) throw new Refused(`${name}: ${unknown}`);
+  return { title: title === '' ? name : title, question, goals, by, engine, scenario, world: from.kind === 'world' ? from.id : null };
 }
 
 function startOf(from: Origin, other: (file: string) => string): string {

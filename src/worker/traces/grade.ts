@@ -1,12 +1,13 @@
 // Traces judged by a challenge: from which scenario they must start, and what must come to be so. Digests are compared on the way: what was changed
 // by hand, or claims events that it has not, is soon found out.
+import { sameJson } from '../../base/json.ts';
 import { isTrace } from '../../engines/engine-of.ts';
 import type { Challenge, Grade, Part, Source, Work } from '../../engines/engine.ts';
 import { parseCondition } from '../../scenario/condition.ts';
+import { withoutEngine } from '../../scenario/engine-line.ts';
 import { GoalWatch, type WatchedGoal } from '../../scenario/goal-watch.ts';
 import { openScenario, type OpenedScenario } from '../../scenario/open-scenario.ts';
 import { WORLDS } from '../../scenario/worlds.ts';
-import type { RunHeader } from '../../sim/inputs.ts';
 import type { Course } from '../../trace/exports/executed.ts';
 import { otherEngine } from '../../trace/other-engine.ts';
 import { isRefused, Refused } from '../refused.ts';
@@ -18,10 +19,12 @@ interface Goals {
   readonly by: number | null;
 }
 
+export type Grader = (source: Source) => Work<Grade>;
+
 type Start = Pick<OpenedScenario, 'header' | 'journal' | 'startEvent'>;
 
 /** @throws Refused where this engine cannot read the challenge */
-export function grader({ scenario, world, goals, by }: Challenge): (source: Source) => Work<Grade> {
+export function grader({ scenario, world, goals, by }: Challenge): Grader {
   const from = startOf(WORLDS.find((w) => w.id === world)?.text ?? scenario);
   // Nodes may be added to the cluster: a goal may name one that is not there yet.
   const read = goals.map((text) => ({ text, condition: must(parseCondition(text)) }));
@@ -29,13 +32,13 @@ export function grader({ scenario, world, goals, by }: Challenge): (source: Sour
 }
 
 /** A scenario ends where the work begins, and so does a trace. */
-function startOf(text: string): Start {
-  if (!isTrace(text)) return must(openScenario(text));
+export function startOf(text: string): Start {
+  if (!isTrace(text)) return must(openScenario(withoutEngine(text)));
   const { course } = openSource({ name: 'The assignment', text });
   return { header: course.header, journal: course.journal, startEvent: course.events };
 }
 
-function must<T>(read: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }): T {
+export function must<T>(read: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }): T {
   if (!read.ok) throw new Refused(`The challenge cannot be read: ${read.error}`);
   return read.value;
 }
@@ -50,22 +53,25 @@ function* grade(challenge: Goals, source: Source): Work<Grade> {
     const misfit = startsElsewhere(course, challenge.from);
     if (misfit !== null) throw new Refused(misfit);
     const goals = yield* reach(challenge, opened);
-    const missed = goals.filter((g) => g.event === null).map((g) => g.goal);
     const acts = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
-    const why = missed.length === 0 ? 'Every goal is reached.' : `Not reached: ${missed.join('; ')}.`;
-    return { author, verdict: missed.length === 0 ? 'passed' : 'failed', acts, goals, why };
+    return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoals(goals) };
   } catch (error) {
     if (!isRefused(error)) throw error;
     return { author, verdict: 'refused', acts: 0, goals: none, why: error.message };
   }
 }
 
+export function describeGoals(goals: Grade['goals']): string {
+  const missed = goals.filter((g) => g.event === null).map((g) => g.goal);
+  return missed.length === 0 ? 'Every goal is reached.' : `Not reached: ${missed.join('; ')}.`;
+}
+
 // The same start, and the same inputs up to where the scenario is handed over.
-function startsElsewhere({ header, journal, events }: Course, from: Start): string | null {
-  const start = ({ config, disks }: RunHeader): string => JSON.stringify([config, disks]);
-  if (start(header) !== start(from.header)) return 'It starts from another configuration than the challenge’s scenario.';
+export function startsElsewhere({ header, journal, events }: Course, from: Start): string | null {
+  if (!sameJson([header.config, header.disks], [from.header.config, from.header.disks]))
+    return 'It starts from another configuration than the challenge’s scenario.';
   const before = journal.filter((e) => e.event < from.startEvent);
-  if (events < from.startEvent || JSON.stringify(before) !== JSON.stringify(from.journal))
+  if (events < from.startEvent || !sameJson(before, from.journal))
     return `Its first ${from.startEvent} events are not those of the challenge’s scenario.`;
   return null;
 }

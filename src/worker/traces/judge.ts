@@ -1,41 +1,70 @@
-// One hand-in judged, for the page and the command line alike: by the engine that it needs, and whatever it is.
-import { isTrace } from '../../engines/engine-of.ts';
+// Grades one hand-in on the engine that made it, for the page and the CLI.
+import { chooseEngine, isSafeFallback } from '../../engines/choose-engine.ts';
+import { engineOf, isTrace } from '../../engines/engine-of.ts';
 import type { Challenge, Grade, Part, Source, Traces, Work } from '../../engines/engine.ts';
+import { engineFor } from '../../engines/load.ts';
+import { readTrace } from '../../trace/trace-file.ts';
+import { ENGINE_VERSION } from '../../trace/version.ts';
 import { isRefused, Refused } from '../refused.ts';
+import type { Judged } from './assignment-of.ts';
+import { engine3Grader } from './grade-engine-3.ts';
+import type { Grader } from './grade.ts';
 import { openSource } from './opened.ts';
 import { tracesOf } from './traces-of.ts';
 
-type Grader = (source: Source) => Work<Grade>;
+export function refusedGrade({ goals }: Challenge, why: string, author = ''): Grade {
+  return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
+}
 
-/** Judges one trace after another; each engine reads the challenge once. */
+/** Grades one trace after another. Each engine reads the challenge once. */
 export class Judge {
-  private readonly challenge: Challenge;
-  private readonly graders = new Map<Traces, Grader>();
+  private readonly challenge: Judged;
+  private readonly graders = new Map<number, Grader>();
 
-  constructor(challenge: Challenge) {
+  constructor(challenge: Judged) {
     this.challenge = challenge;
   }
 
-  /** Never rejects because of the trace: what cannot be judged is refused, and the grade says why. `drive`: does work, at the caller’s pace. */
-  async grade(source: Source, drive: <T>(work: Work<T>) => Promise<T>): Promise<Grade> {
-    let author = '';
+  /** A hand-in that cannot be graded gets the verdict `refused` with a reason. `drive` runs work at the caller's pace. */
+  async grade(submitted: Source, drive: <T>(work: Work<T>) => Promise<T>): Promise<Grade> {
     try {
+      const source = await withOwnEngine(submitted);
+      const { engine } = source;
       const traces = await tracesOf(source);
-      const graded = await drive(this.graderOf(traces)(source));
-      ({ author } = graded);
-      if (graded.verdict === 'passed' && isTrace(source.text)) await drive(confirm(graded, source, traces));
+      if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
+      const graded = await drive(this.graders.get(engine)!(source));
+      if (graded.verdict !== 'passed') return graded;
+      if (isTrace(source.text)) await drive(confirm(graded, source, traces));
+      // Only the teacher, by naming an earlier engine, can make its bugs part of the task.
+      if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeFallback(traces.walk(source)))
+        throw new Refused(
+          `The run violates an invariant with all rules on, which is a bug of engine ${engine}. Redo it on the current engine.`,
+        );
       return graded;
     } catch (error) {
       if (!isRefused(error)) throw error;
-      const goals = this.challenge.goals.map((goal) => ({ goal, event: null, at: null }));
-      return { author, verdict: 'refused', acts: 0, goals, why: error.message };
+      const file = readTrace(submitted.text);
+      return refusedGrade(this.challenge, error.message, file.ok ? file.value.run.author : '');
     }
   }
+}
 
-  private graderOf(traces: Traces): Grader {
-    const known = this.graders.get(traces) ?? traces.grader(this.challenge);
-    this.graders.set(traces, known);
-    return known;
+async function withOwnEngine(source: Source): Promise<Source & { readonly engine: number }> {
+  if (isTrace(source.text)) return { ...source, engine: engineFor(engineOf(source.text)) };
+  const choice = await chooseEngine([source.text]);
+  if (!choice.ok) throw new Refused(`${source.name}: ${choice.error}`);
+  return { ...source, text: choice.value.runs[0]!.text, engine: choice.value.engine };
+}
+
+/** If the engine cannot run the challenge, the grader refuses every hand-in of that engine. */
+function graderFor(engine: number, traces: Traces, challenge: Challenge): Grader {
+  try {
+    return engine === 3 ? engine3Grader(traces, challenge) : traces.grader(challenge);
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return () => {
+      throw new Refused(`The run uses engine ${engine}, which cannot run this assignment. ${error.message}`);
+    };
   }
 }
 

@@ -1,0 +1,184 @@
+// Decides which student each file belongs to: by the platform's ID, or else by a folder that holds one student's work.
+// When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
+import { parseCanvasName, parsePlatformName, type PlatformName } from './hand-in-names.ts';
+
+export interface PathPart {
+  readonly name: string;
+  /** A `parent` folder lies above the file or folder that the teacher selected. */
+  readonly kind: 'parent' | 'folder' | 'archive' | 'file';
+}
+
+export interface LocatedFile {
+  readonly parts: readonly PathPart[];
+  /** The name typed into the file, or null if the file is neither a trace nor lesson answers. */
+  readonly author: string | null;
+  readonly isSystem: boolean;
+}
+
+export interface Owner {
+  /** The student's name, or '' if the path does not identify a student. */
+  readonly student: string;
+  /** The platform's ID, or ''. */
+  readonly studentId: string;
+  /** Equal for the files of one student, and '' for a file without an owner. */
+  readonly studentKey: string;
+  readonly late: boolean;
+}
+
+export const NO_OWNER: Owner = { student: '', studentId: '', studentKey: '', late: false };
+
+interface TreeNode extends PathPart {
+  readonly path: string;
+  readonly children: Map<string, TreeNode>;
+  /** All files at or below this node. */
+  readonly files: LocatedFile[];
+}
+
+/** Folder names that describe their content and not a person. */
+const GENERIC_FOLDER =
+  /^(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
+
+/** Returns the owner of each file, in the order of `files`. */
+export function findOwners(files: readonly LocatedFile[]): readonly Owner[] {
+  const owners = new Map<LocatedFile, Owner>();
+  const visit = (folder: TreeNode, isSelection: boolean): void => {
+    const context = contextOf(folder, isSelection);
+    for (const node of folder.children.values()) {
+      // macOS mirrors the students' file names under these names.
+      if (node.name === '__MACOSX' || node.name.startsWith('._')) continue;
+      const owner = platformOwner(node) ?? canvasOwner(node, context) ?? folderOwner(node, context);
+      if (owner === null) visit(node, node.kind === 'parent');
+      else for (const file of node.files) owners.set(file, owner);
+    }
+  };
+  visit(buildTree(files), true);
+  return files.map((file) => owners.get(file) ?? NO_OWNER);
+}
+
+function buildTree(files: readonly LocatedFile[]): TreeNode {
+  const root: TreeNode = { name: '', kind: 'parent', path: '', children: new Map(), files: [...files] };
+  for (const file of files) {
+    let node = root;
+    for (const part of file.parts) {
+      const key = `${part.kind}/${part.name}`;
+      const child: TreeNode = node.children.get(key) ?? { ...part, path: `${node.path}/${part.name}`, children: new Map(), files: [] };
+      node.children.set(key, child);
+      child.files.push(file);
+      node = child;
+    }
+  }
+  return root;
+}
+
+/** Facts about a folder that help to interpret the names of its entries. */
+interface Context {
+  readonly path: string;
+  /** The entries are the files and folders that the teacher selected. */
+  readonly isSelection: boolean;
+  readonly hasSeveralEntries: boolean;
+  /** At least half of the subfolders hold several students, so the others are probably sections too. */
+  readonly hasSections: boolean;
+  readonly hasSeveralCanvasIds: boolean;
+  readonly hasCanvasFile: boolean;
+  readonly canvasFilesHaveSeveralAuthors: boolean;
+}
+
+function contextOf(folder: TreeNode, isSelection: boolean): Context {
+  const canvasFiles = entriesOf(folder).filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
+  const subfolders = entriesOf(folder).filter(mayNameStudent);
+  const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && holdsClass(entry));
+  return {
+    path: folder.path,
+    hasSections: 2 * sections.length >= subfolders.length,
+    isSelection,
+    // Selecting the assignment file along with the class's folder must not turn that folder into a student.
+    hasSeveralEntries: entriesOf(folder).filter((entry) => !isSelection || entry.kind === 'folder').length > 1,
+    hasSeveralCanvasIds: isCanvasDownload(folder),
+    hasCanvasFile: canvasFiles.length > 0,
+    canvasFilesHaveSeveralAuthors: hasSeveralAuthors(canvasFiles.flatMap((entry) => entry.files)),
+  };
+}
+
+const ownerFrom = ({ name, id, key, late }: PlatformName, scope = ''): Owner => ({
+  student: name,
+  studentId: id,
+  studentKey: scope + key,
+  late,
+});
+
+function platformOwner(node: TreeNode): Owner | null {
+  const parsed = parsePlatformName(node.name);
+  // A course folder such as `451 - Distributed Systems - Fall 2026` has the form of a Brightspace name.
+  const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || holdsClass(node));
+  return parsed === null || isCourse ? null : ownerFrom(parsed);
+}
+
+function canvasOwner(node: TreeNode, context: Context): Owner | null {
+  const parsed = canvasNameOf(node);
+  if (parsed === null) return null;
+  const { hasSeveralCanvasIds, hasCanvasFile, canvasFilesHaveSeveralAuthors, isSelection, path } = context;
+  // Canvas writes names in lowercase, unlike `Screenshot_2026_03_01.png`.
+  const isStudent =
+    node.kind === 'file'
+      ? hasSeveralCanvasIds || (!canvasFilesHaveSeveralAuthors && !/^\p{Lu}/u.test(parsed.name))
+      : (hasCanvasFile && !isSelection && !holdsDownload(node)) || ((hasSeveralCanvasIds || hasCanvasFile) && !holdsClass(node));
+  return isStudent ? ownerFrom(parsed, `${path}/`) : null;
+}
+
+function folderOwner(node: TreeNode, { isSelection, hasSeveralEntries, hasSections }: Context): Owner | null {
+  if (!mayNameStudent(node) || (node.kind === 'archive' && isSelection) || entriesOf(node).length === 0) return null;
+  const isStudent = isNamedAfterAuthor(node)
+    ? hasSeveralEntries || !holdsClass(node)
+    : hasSeveralEntries &&
+      !hasSections &&
+      !holdsClass(node) &&
+      !entriesOf(node).some((entry) => entry.kind === 'folder' && isNamedAfterAuthor(entry));
+  return isStudent && !holdsDownload(node) ? { ...NO_OWNER, student: displayName(node), studentKey: node.path } : null;
+}
+
+const entriesOf = (node: TreeNode): readonly TreeNode[] =>
+  [...node.children.values()].filter(({ files }) => files.some((file) => !file.isSystem));
+
+const displayName = ({ name }: TreeNode): string => name.replace(/\.zip$/i, '').normalize();
+
+const mayNameStudent = (node: TreeNode): boolean =>
+  (node.kind === 'folder' || node.kind === 'archive') && !GENERIC_FOLDER.test(displayName(node));
+
+/** Canvas names files, never folders. */
+const canvasNameOf = ({ kind, name }: TreeNode): PlatformName | null =>
+  kind === 'file' || kind === 'archive' ? parseCanvasName(name) : null;
+
+function isCanvasDownload(node: TreeNode): boolean {
+  const names = entriesOf(node).flatMap((entry) => canvasNameOf(entry) ?? []);
+  return new Set(names.map(({ id }) => id)).size > 1;
+}
+
+/** Photos such as `IMG_20260301_1200_a.jpg` also look like Canvas files, so a run must be among them. */
+const hasCanvasRun = (node: TreeNode): boolean =>
+  entriesOf(node).some((entry) => canvasNameOf(entry) !== null && entry.files.some(({ author }) => author !== null));
+
+const holdsDownload = (node: TreeNode): boolean =>
+  (isCanvasDownload(node) && hasCanvasRun(node)) ||
+  entriesOf(node).some((entry) => parsePlatformName(entry.name) !== null || holdsDownload(entry));
+
+function holdsClass(node: TreeNode): boolean {
+  const branches = (folder: TreeNode): boolean => entriesOf(folder).filter(mayNameStudent).length > 1 || entriesOf(folder).some(branches);
+  return hasSeveralAuthors(node.files) || branches(node) || holdsDownload(node);
+}
+
+/** Each run without a name counts as another author. */
+const hasSeveralAuthors = (files: readonly LocatedFile[]): boolean =>
+  new Set(files.flatMap(({ author }, i) => (author === null ? [] : [wordsOf(author).join(' ') || i]))).size > 1;
+
+/** `Lovelace` and `lovelace_ada` are both named after Ada Lovelace. */
+function isNamedAfterAuthor(node: TreeNode): boolean {
+  const words = wordsOf(displayName(node));
+  return words.length > 0 && node.files.some(({ author }) => author !== null && words.every((word) => wordsOf(author).includes(word)));
+}
+
+const wordsOf = (name: string): readonly string[] =>
+  name
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu) ?? [];
