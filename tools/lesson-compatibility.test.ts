@@ -6,6 +6,7 @@ import { digestText, printDigest } from '../src/base/digest.ts';
 import { htmlOf, paragraphs } from '../src/handouts/markup.ts';
 import type { Question } from '../src/lessons/lesson.ts';
 import { parseLesson } from '../src/lessons/parse-lesson.ts';
+import { textFrom } from '../src/state/file-text.ts';
 
 /** Digests of `meaningOf`, computed with the parser and HTML renderer of that release. */
 const RELEASED: Readonly<Record<string, string>> = {
@@ -158,3 +159,7 @@ it.each([{}, { proseWrap: 'always', printWidth: 40, tabWidth: 4 }, { proseWrap: 
       expect(meaningOf(await format(text, { parser: 'markdown', ...options }))).toEqual(meaningOf(text));
   },
 );
+
+it('reads a lesson saved with terminal colours', () => {
+  expect(textFrom(LESSON.replace(/^#.*/gm, '\u001b[1m$&\u001b[0m'), 'lesson.md')).toEqual({ ok: true, value: LESSON });
+});

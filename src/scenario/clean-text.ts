@@ -4,7 +4,7 @@ import type { HeadName } from './directive.ts';
 
 /** The text with plain characters, wherever they are not content. A plain text comes back as it is. */
 export function cleanText(given: string): string {
-  const found = STARTS_COLOURED.test(given) ? given.replace(COLOUR, '') : given;
+  const found = withoutColours(given);
   const text = FENCE.test(found) ? found.replace(FENCE, '$1').replace(FENCE_END, '$1') : found;
   return /^[\s\u200b]*\{/.test(text) ? plainJson(text) : plainLines(text);
 }
@@ -13,6 +13,8 @@ export function cleanText(given: string): string {
 const ESCAPE = '\u001b';
 const COLOUR = new RegExp(`${ESCAPE}\\[[\\d;]*[mK]`, 'g');
 const STARTS_COLOURED = new RegExp(`^${COLOUR.source}`, 'm');
+
+export const withoutColours = (text: string): string => (STARTS_COLOURED.test(text) ? text.replace(COLOUR, '') : text);
 
 /** Copied from a forum or a chat, a text may have the marks of a code block around it. Its lines keep their numbers. */
 const FENCE = /^(\s*)```[\w-]*[ \t]*(?=[\r\n])/;

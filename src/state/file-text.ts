@@ -3,7 +3,7 @@
 import { ok, refuse, type Result } from '../base/result.ts';
 import { RUN_ELEMENT } from '../trace/stand-alone.ts';
 import { looksLikeLesson, looksLikeScenario } from '../scenario/looks-like.ts';
-import { cleanText, LINE_ENDS } from '../scenario/clean-text.ts';
+import { cleanText, LINE_ENDS, withoutColours } from '../scenario/clean-text.ts';
 import { looksLikeOtherLog } from '../view/other-log.ts';
 
 interface Kind {
@@ -73,9 +73,9 @@ function decoded(bytes: Uint8Array, encoding: string): string | null {
 /** A text that was brought without a file, in the same way. */
 export function textFrom(text: string, name: string): Result<string> {
   if (looksLikeOtherLog(text)) return ok(text.replace(LINE_ENDS, '\n'));
-  const isLesson = looksLikeLesson(text);
+  const isLesson = looksLikeLesson(withoutColours(text));
   // A lesson is prose: its reader cleans the scenarios in it.
-  const plain = isLesson ? text : cleanText(text);
+  const plain = isLesson ? withoutColours(text) : cleanText(text);
   const head = plain.slice(0, HEAD).trimStart();
   if (head === '') return refuse(`${name} is empty; expected a text.`);
   if (plain.includes('\0')) return refuse(`${name}, line ${lineOf('\0', plain)}: found a NUL, which no text has; expected plain text.`);
