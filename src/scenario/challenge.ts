@@ -35,11 +35,16 @@ export function readChallenge(text: string, name: string): Result<ChallengeText>
   let from: Origin | null = null;
   let fromLine = 0;
   let engine: number | null = null;
+  const given: { from?: string; by?: string } = {};
   for (const [i, line] of lines.entries()) {
     const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/.exec(line) ?? [];
     const where = `${name}, line ${i + 1}`;
     if (word === '' || word.startsWith('#')) continue;
-    if (word === 'title') title = rest;
+    if (word === 'from' || word === 'by') {
+      if ((given[word] ?? rest) !== rest) return refuse(`${where}: found a second ${word} line; expected only one.`);
+      given[word] = rest;
+    }
+    if (word === 'title') title = `${title} ${rest}`.trim();
     else if (word === 'about') continue;
     else if (word === 'question') question.push(rest);
     else if (word === 'engine') {

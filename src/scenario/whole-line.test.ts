@@ -1,6 +1,7 @@
 // A line is understood completely or rejected: no word is ignored, overwritten or read as something else.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { readChallenge } from './challenge.ts';
 import { takeDirective, type Directive } from './directive.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { OCCURRENCES } from './occurrences.ts';
@@ -112,6 +113,18 @@ describe('a line that would be half read is rejected', () => {
         expect(findDuplicateKey(`{${field},${field}}`)).toEqual({ key, line: 1 });
       }),
     );
+  });
+});
+
+describe('a challenge', () => {
+  const text = 'title Elect\nfrom world:calm\ngoal leader\nby 1s\n';
+
+  it.each(['by 2s', 'from world:busy'])('rejects the conflicting line “%s”', (line) => {
+    expect(readChallenge(text + line, 'a.txt')).toMatchObject({ error: expect.stringContaining('line 5: found a second') });
+  });
+
+  it('joins title lines, as a scenario does', () => {
+    expect(readChallenge(`${text}title a leader`, 'a.txt')).toMatchObject({ value: { title: 'Elect a leader' } });
   });
 });
 
