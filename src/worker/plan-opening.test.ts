@@ -38,10 +38,12 @@ it('gives an earlier engine only conditions that the current parser understands'
   await page.ask('open-scenario', { title: 'Old', scenario: 'engine 3\ncluster 3 exact\ntimeout n1' });
   expect(await page.ask('run-until', { condition: 'arrival Promise from n2 to n1', speed: null })).toMatchObject({ reached: true });
   await expect(page.ask('holds', { condition: 'sent Accept 1 2' })).rejects.toThrow('found');
+  await expect(page.ask('holds', { condition: 'sent Accept 1..2' })).rejects.toThrow('slot ranges');
 });
 
 it.each([
   ['needs the fallback', `from below\n${NEEDS_ENGINE_3}`],
+  ['names the engine', 'engine 3\nfrom world:calm'],
   ['names the engine in its scenario', 'from below\nengine 3\nrun until leader'],
   ['starts from an old trace', `from below\n${readFileSync('tools/released/engine-3/world-calm.synod', 'utf8')}`],
 ])('opens a challenge that %s, with its goals at the start', async (_, start) => {

@@ -57,11 +57,10 @@ async function planScenario(request: OpenRequest, title: string, text: string, a
 async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' }>): Promise<OpeningPlan> {
   const { name, text } = request;
   const challenge = must(readChallenge(text, name));
-  const { title, from } = challenge;
+  const { title, from, engine: named } = challenge;
   const start = from.kind === 'below' ? from.text : WORLDS.find((w) => from.kind === 'world' && w.id === from.id)?.text;
   // The host explains why the start is missing.
   if (start === undefined) return { engine: ENGINE_VERSION, request };
-  const named = namedEngine(text);
   const namedByStart = namedEngine(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)
     throw new Refused(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);

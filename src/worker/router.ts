@@ -1,9 +1,9 @@
 // Stands where a host stands, and gives each run to a host of the engine that it needs. One host at a time has the run and the store; when a run
 // of another engine is opened, a new host opens it beside the old one and takes the store over at the moment at which it replaces what is there.
 import type { Engine, Host, Work } from '../engines/engine.ts';
+import { conditionForEngine3 } from '../engines/earlier-text.ts';
 import { engineOf } from '../engines/engine-of.ts';
 import { engineFor, loadEngine } from '../engines/load.ts';
-import { parseCondition, printCondition } from '../scenario/condition.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
 import { checkRequest } from './check-request.ts';
 import { inTodaysNames } from './earlier-names.ts';
@@ -65,7 +65,7 @@ class Router {
       this.whileWaiting(message, this.move(message, current, current.version));
     else if (OPENS.includes(message.type) || 'run' in message) this.whileWaiting(message, this.change(message, current));
     else if (current.version === ENGINE_VERSION) current.host.receive(message);
-    else if (message.type === 'run-until' || message.type === 'holds') this.forwardCondition(message, current);
+    else if (current.version === 3 && (message.type === 'run-until' || message.type === 'holds')) this.forwardCondition(message, current);
     else if (current.knows(message)) current.host.receive(message);
     else if (message.type === 'goals')
       this.refuse(message, `Engine ${current.version} cannot check goals while you work. They are checked when your file is graded.`);
@@ -76,11 +76,11 @@ class Router {
       );
   }
 
-  /** A frozen parser could misread a newer spelling, so the host gets the canonical one. */
+  /** Engine 3 could misread a newer spelling, so the host gets the canonical one. */
   private forwardCondition(message: Extract<Message, { type: 'run-until' | 'holds' }>, seat: Seat): void {
     const checked = checkRequest(message);
-    const condition = checked.ok ? parseCondition(message.condition) : checked;
-    if (condition.ok) seat.host.receive({ ...message, condition: printCondition(condition.value) });
+    const condition = checked.ok ? conditionForEngine3(message.condition) : checked;
+    if (condition.ok) seat.host.receive({ ...message, condition: condition.value });
     else this.refuse(message, condition.error);
   }
 
