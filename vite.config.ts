@@ -6,7 +6,7 @@ import { defineConfig } from 'vitest/config';
 import { notices } from './tools/notices.ts';
 import { offline } from './tools/offline/build.ts';
 import { oldest, TARGETS } from './tools/oldest.ts';
-import { standAlone } from './tools/stand-alone/build.ts';
+import { NODE_ONLY_IMPORTS, standAlone } from './tools/stand-alone/build.ts';
 
 const PAGE = ['src/{state,ui,app}/**/*.test.{ts,tsx}'];
 const TESTS = {
@@ -24,7 +24,7 @@ export default defineConfig({
   plugins: [react(), oldest(), standAlone(), main, offline()],
   worker: { format: 'es', plugins: () => [workers] },
   // The timing check would flag the nested builds of the workers and the stand-alone page, which are expected to dominate.
-  build: { target: TARGETS, sourcemap: false, rolldownOptions: { checks: { bundlerTimings: false } } },
+  build: { target: TARGETS, sourcemap: false, rolldownOptions: { external: NODE_ONLY_IMPORTS, checks: { bundlerTimings: false } } },
   // Browsers store runs per origin, so the port of npm start must never change.
   preview: { port: 5173 },
   // A separate origin keeps unfinished code away from stored runs and from the production build's service worker.

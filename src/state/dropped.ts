@@ -44,7 +44,7 @@ export const holdHandIns = (files: readonly HandIn[]): boolean =>
 /** Finds an assignment file that the teacher dropped alone, or beside the class's archive or folder. No student can put a file there. */
 export function findTeacherFile(files: readonly HandIn[]): HandIn | undefined {
   const [file, another] = files.filter(
-    ({ path, studentKey, kind }) => splitPath(path).length === 1 && studentKey === '' && (kind === 'challenge' || kind === 'trace'),
+    ({ path, studentKey, kind }) => splitPath(path).length === 1 && studentKey === '' && ['challenge', 'trace', 'embedded'].includes(kind),
   );
   if (file === undefined || another !== undefined) return undefined;
   if (file.kind === 'challenge') return file;

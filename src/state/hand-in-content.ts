@@ -96,7 +96,7 @@ const decodeEntities = (text: string): string =>
   );
 
 function excerpt(text: string): string {
-  const line = text.replace(/\s+/g, ' ').trim();
+  const line = text.replace(/\s+/g, ' ').trim().replace(/\.$/, '');
   return line === '' ? '' : `: “${line.slice(0, EXCERPT_LENGTH)}${line.length > EXCERPT_LENGTH ? '…' : ''}”`;
 }
 

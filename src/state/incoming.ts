@@ -39,12 +39,16 @@ export async function takeDropped({ files, folders }: Omit<Brought, 'text'>): Pr
   else await openTraceFile(file);
 }
 
+/** A larger drop takes seconds to read, so the grading dialog opens at once and shows that it is reading. */
+const LARGE_DROP_BYTES = 30_000_000;
+
 /** The hand-ins of a class; or what somebody brought by mistake, who is told so, and may mean hand-ins all the same. */
 async function takeMany(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
   const { filesOf, holdHandIns, readFiles } = await import('./dropped.ts');
   const { addHandIns, takeHandIns } = await import('./grading.ts');
   const all = await filesOf(files, folders);
-  if (useChoices.getState().dialog === 'grades') return takeHandIns(all);
+  const isLarge = all.reduce((bytes, { size }) => bytes + size, 0) > LARGE_DROP_BYTES;
+  if (isLarge || useChoices.getState().dialog === 'grades') return takeHandIns(all);
   const read = await readFiles(all);
   if (holdHandIns(read)) return addHandIns(read);
   const [folder] = folders;

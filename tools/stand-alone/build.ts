@@ -9,6 +9,9 @@ import { build, transformWithOxc, type Plugin } from 'vite';
 import { TEMPLATE_NAME } from '../../src/trace/stand-alone.ts';
 import { GUARD, TARGETS } from '../oldest.ts';
 
+/** unzipit imports this module only on Node, so the browser builds need no replacement for it. */
+export const NODE_ONLY_IMPORTS: string[] = ['node:worker_threads'];
+
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const beside = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
@@ -86,6 +89,7 @@ const buildOnce = (): ReturnType<typeof build> =>
       cssCodeSplit: false,
       modulePreload: false,
       rolldownOptions: {
+        external: NODE_ONLY_IMPORTS,
         input: `${ROOT}src/app/alone.tsx`,
         output: { format: 'iife', codeSplitting: false },
         // Vite's preload helper refers to import.meta, but a single script has nothing to preload.

@@ -6,24 +6,24 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { writeAnswers } from '../../src/state/answers.ts';
 import { chooseAsAssignment, forgetHandIns, takeHandIns, useGrading, type GradingState } from '../../src/state/grading.ts';
 import { buildRoster } from '../../src/state/hand-in-roster.ts';
+import { worksWith, type GradingWorker } from '../../src/state/side-workers.ts';
 import { rowsOf } from '../../src/ui/homework/rows.ts';
 import { gradeClass } from '../../src/worker/grading.ts';
 import type { Options } from './command-line.ts';
 import { gradeCommand } from './grade-command.ts';
 
-vi.mock('../../src/state/choices.ts', () => ({ openDialog: vi.fn() }));
-vi.mock('../../src/state/actions.ts', () => ({}));
-vi.mock('../../src/state/engine.ts', () => ({}));
-vi.mock('../../src/state/files.ts', () => ({}));
-vi.mock('../../src/state/side-workers.ts', () => ({
-  makeGradingWorker: () => ({
-    onmessage: null as ((event: { data: unknown }) => void) | null,
-    terminate: vi.fn(),
-    postMessage(message: unknown): void {
-      void gradeClass({ post: (data) => this.onmessage?.({ data }), now: () => 0, sleep: () => Promise.resolve() }, message);
-    },
-  }),
-}));
+const grade = (): GradingWorker => ({
+  onmessage: null,
+  onerror: null,
+  terminate: vi.fn(),
+  postMessage(message): void {
+    void gradeClass(
+      { post: (data) => this.onmessage?.(new MessageEvent('message', { data })), now: () => 0, sleep: () => Promise.resolve() },
+      message,
+    );
+  },
+});
+worksWith({ grade, search: vi.fn(), export: vi.fn(), measure: vi.fn(), rescue: null, explore: vi.fn(), whatIf: vi.fn() });
 
 const pathOf = (name: string): string => join(import.meta.dirname, 'testdata/grading', name);
 const fixture = (name: string): File => new File([readFileSync(pathOf(name))], name);
