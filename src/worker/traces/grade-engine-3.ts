@@ -1,7 +1,7 @@
 // Adapts the grader of frozen engine 3, which has two faults that cannot be fixed in its file: it compares the start of a run as JSON text,
 // so key order matters, and it cannot start from a trace.
 import { sortKeys } from '../../base/json.ts';
-import { textForEarlierEngine } from '../../engines/earlier-text.ts';
+import { conditionForEngine3, textForEarlierEngine } from '../../engines/earlier-text.ts';
 import { engineOf, isTrace } from '../../engines/engine-of.ts';
 import type { Challenge, Grade, Traces, Work } from '../../engines/engine.ts';
 import { parseCondition, printCondition } from '../../scenario/condition.ts';
@@ -17,7 +17,8 @@ const { stringify } = JSON;
 /** @throws Refused if engine 3 cannot run the challenge */
 export function engine3Grader(traces: Traces, challenge: Challenge): Grader {
   // The frozen parser only knows the canonical spelling of a condition.
-  const canonical = { ...challenge, goals: challenge.goals.map((goal) => printCondition(must(parseCondition(goal)))) };
+  const spelled = challenge.goals.map((goal) => printCondition(must(parseCondition(goal))));
+  const canonical = { ...challenge, goals: spelled.map((goal) => must(conditionForEngine3(goal))) };
   const grade = (isTrace(challenge.scenario) ? fromTrace : fromScenario)(traces, canonical);
   return function* (source) {
     const result = yield* grade(source);
