@@ -26,6 +26,8 @@ export interface JudgedBy {
   readonly question: string;
   readonly goals: readonly string[];
   readonly by: Micros | null;
+  /** A message for the user if the scenario only finishes on an earlier engine. */
+  readonly notice?: string | null;
 }
 
 export interface GradedHandIn {

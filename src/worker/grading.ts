@@ -59,7 +59,7 @@ export async function gradeClass(deps: Omit<BesideDeps<FromGrading>, 'failed'>, 
   deps.post({ type: 'done' });
 }
 
-const judgedBy = ({ title, question, goals, by }: Judged): JudgedBy => ({ title, question, goals, by });
+const judgedBy = ({ title, question, goals, by, notice = null }: Judged): JudgedBy => ({ title, question, goals, by, notice });
 
 const NOTHING: Omit<GradedHandIn, 'id' | 'grade'> = { answer: '', did: [], acts: '', firstActs: '', altered: false, tip: 0 };
 

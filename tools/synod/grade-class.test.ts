@@ -82,10 +82,11 @@ describe('the page and the CLI agree', () => {
   });
 
   it.each([
-    ['race-challenge.txt', 'race.synod', []],
-    ['old-challenge.txt', 'old-hand-in.synod', ['one-way.txt']],
-  ])('that %s passes %s', async (challenge, run, others) => {
+    ['race-challenge.txt', 'race.synod', [], null],
+    ['old-challenge.txt', 'old-hand-in.synod', ['one-way.txt'], expect.stringContaining('engine 3')],
+  ])('that %s passes %s', async (challenge, run, others, notice) => {
     expect(verdicts(await drop(...[challenge, run, ...others].map(fixture)))).toEqual([expect.stringMatching(/ passed$/)]);
+    expect(useGrading.getState().assignment).toMatchObject({ notice });
     expect((await cli(challenge, run)).grades).toMatchObject([{ verdict: 'passed' }]);
   });
 });

@@ -11,6 +11,7 @@ import { Judge, refusedGrade } from '../../src/worker/traces/judge.ts';
 import { EXIT, type Exit, type Options } from './command-line.ts';
 import { readText, scenarioText } from './files.ts';
 import { placeholder, readArguments } from './grade-files.ts';
+import { say } from './output.ts';
 import { paced } from './pace.ts';
 import { done } from './working.ts';
 
@@ -31,6 +32,7 @@ export async function gradeCommand({ files, json, progress }: Options): Promise<
     assignmentPaths.push(resolve(path));
     return scenarioText(path);
   });
+  if (challenge.notice) say(legible(challenge.notice));
   const judge = new Judge(challenge);
   const { rows, otherFiles } = await readClass(names, assignmentPaths);
   const grades: Graded[] = [];

@@ -107,6 +107,7 @@ function About({ assignment, rows }: { readonly assignment: JudgedBy; readonly r
             : `Graded against ${file}.`}
         </span>
       </p>
+      {assignment.notice && <p className="kit-sentence">{assignment.notice}</p>}
     </div>
   );
 }

@@ -15,6 +15,8 @@ export interface Judged extends Challenge, Assignment {
   readonly title: string;
   /** The engine that a challenge or its scenario names, or null. */
   readonly engine: number | null;
+  /** A message for the user if the scenario only finishes on an earlier engine. */
+  readonly notice?: string | null;
 }
 
 /** Like `assignmentOf`, and also checks that an engine can run the challenge's scenario. @throws Refused */
@@ -23,8 +25,8 @@ export async function loadAssignment(name: string, text: string, other: (file: s
   const { scenario, world, engine } = assignment;
   if (isTrace(scenario) || world !== null) return assignment;
   const { fromLine } = must(readChallenge(text, name));
-  must(await chooseEngine([engine === null ? scenario : withEngine(scenario, engine)]), `${name}, line ${fromLine}: `);
-  return assignment;
+  const { notice } = must(await chooseEngine([engine === null ? scenario : withEngine(scenario, engine)]), `${name}, line ${fromLine}: `);
+  return { ...assignment, notice };
 }
 
 /** `other`: the text of a file that a challenge names. @throws Refused with the line that is wrong */
