@@ -1,5 +1,4 @@
-// Lint: mistakes that types do not catch. Layout is prettier's; layers and banned calls are tools/tidy.ts's.
-import hooks from 'eslint-plugin-react-hooks';
+// Syntax rules. Type-aware and React rules are in .oxlintrc.json; tools/tidy.ts checks layers and banned calls.
 import tseslint from 'typescript-eslint';
 
 export default tseslint.config(
@@ -7,19 +6,15 @@ export default tseslint.config(
   ...tseslint.configs.recommended,
   {
     files: ['**/*.{ts,tsx}'],
-    languageOptions: { parserOptions: { projectService: { allowDefaultProject: [] }, tsconfigRootDir: import.meta.dirname } },
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     rules: {
       '@typescript-eslint/consistent-type-imports': 'error',
-      '@typescript-eslint/no-floating-promises': 'error',
-      '@typescript-eslint/no-misused-promises': ['error', { checksVoidReturn: { attributes: false } }],
       '@typescript-eslint/no-non-null-assertion': 'off',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
       'no-console': 'off',
       eqeqeq: 'error',
     },
   },
-  { files: ['src/ui/**/*.tsx', 'src/app/**/*.tsx'], ...hooks.configs.flat['recommended-latest'] },
   {
     files: ['src/ui/**/*.tsx'],
     ignores: ['src/ui/kit/Status.tsx', 'src/ui/shell/LiveRegion.tsx'],

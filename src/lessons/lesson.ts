@@ -63,7 +63,18 @@ export interface LessonStop {
 /** Where to look: a panel, and in it what is lit. `roles`: a table in the lesson, of who proposes, votes and learns in a slot. */
 export interface Look {
   readonly panel:
-    'stage' | 'log' | 'events' | 'clients' | 'disks' | 'timeline' | 'checks' | 'numbers' | 'bands' | 'raft' | 'both' | 'roles';
+    | 'stage'
+    | 'log'
+    | 'events'
+    | 'clients'
+    | 'disks'
+    | 'timeline'
+    | 'checks'
+    | 'numbers'
+    | 'bands'
+    | 'raft'
+    | 'both'
+    | 'roles';
   readonly nodes?: readonly NodeId[];
   readonly slots?: readonly Slot[];
   readonly clients?: readonly ClientId[];

@@ -73,7 +73,17 @@ export interface SnapshotSaved {
 }
 
 export type RaftMessage =
-  RequestVote | Vote | TimeoutNow | AppendEntries | InstallSnapshot | AppendReply | Appended | SnapshotSaved | Request | Reply | Redirect;
+  | RequestVote
+  | Vote
+  | TimeoutNow
+  | AppendEntries
+  | InstallSnapshot
+  | AppendReply
+  | Appended
+  | SnapshotSaved
+  | Request
+  | Reply
+  | Redirect;
 
 export type RaftMessageType = RaftMessage['type'];
 

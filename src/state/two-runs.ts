@@ -15,7 +15,8 @@ export interface TwoMoments {
 }
 
 export type MomentQuestion =
-  { readonly type: 'show'; readonly at: Micros } | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
+  | { readonly type: 'show'; readonly at: Micros }
+  | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
 
 interface TwoRunsState {
   /** For React, less often than they are painted. Null: not there yet. */

@@ -146,7 +146,8 @@ function rebuiltNotice(title: string, first: FirstFound): StorageNotice {
 
 /** The disks of the run at the plan's cut, or why it could not be executed that far. */
 export type ReplayOutcome =
-  { readonly ok: true; readonly cut: Cut; readonly disks: StoredRun['disks'] } | { readonly ok: false; readonly why: string };
+  | { readonly ok: true; readonly cut: Cut; readonly disks: StoredRun['disks'] }
+  | { readonly ok: false; readonly why: string };
 
 export type Settled =
   /** Resume `run`. `write`: IndexedDB is written anew from it. */

@@ -336,7 +336,8 @@ export interface RunFrame {
 }
 
 export type StorageState =
-  { readonly kind: 'indexeddb'; readonly commits: number; readonly rows: number } | { readonly kind: 'memory'; readonly why: string };
+  | { readonly kind: 'indexeddb'; readonly commits: number; readonly rows: number }
+  | { readonly kind: 'memory'; readonly why: string };
 
 /** Something the person should know: stays until dismissed unless it says otherwise. */
 export interface Notice {
