@@ -7,6 +7,8 @@ export interface PlatformName {
   readonly late: boolean;
   /** Tells students apart, even if an underscore in a Blackboard user name makes `id` ambiguous. */
   readonly key: string;
+  /** The assignment's title in a Blackboard name, assuming a user name without underscores. Otherwise ''. */
+  readonly title: string;
 }
 
 const DISTINCTIVE_PATTERNS: readonly RegExp[] = [
@@ -14,9 +16,10 @@ const DISTINCTIVE_PATTERNS: readonly RegExp[] = [
   // With anonymous submissions, every name is the site's word for "Participant".
   /^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]/,
   // Blackboard: `Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json`. The user name is the ID.
-  /^(?<prefix>.+?_(?<id>(?<name>[^_]+)))_attempt_\d{4}(?:-\d{2}){5}(?:[_.]|$)/,
-  // Brightspace: `12345-67890 - Ada Lovelace - Mar 1, 2026 1200 PM`
-  /^(?<id>\d+(?:-\d+)?) - (?<name>.+?) - [^-]*\d{4}[^-]*(?: - |$)/,
+  /^(?<prefix>(?<title>.+?)_(?<id>(?<name>[^_]+)))_attempt_\d{4}(?:-\d{2}){5}(?:[_.]|$)/,
+  // Brightspace: `12345-67890 - Ada Lovelace - Mar 1, 2026 1200 PM`. The date's format depends on the teacher's locale.
+  // A date with a time has at least three numbers, unlike the term in the course name `451-01 - Systems - Fall 2026`.
+  /^(?<id>\d+(?:-\d+)?) - (?<name>.+?) - (?=\D*\d+\D+\d+\D+\d)(?:(?! - ).)*\d{4}/,
 ];
 
 // Canvas (lib/content_zipper.rb): the student, then `_text.html`, `_link.html` or `_<file ID>_<file name>`.
@@ -32,14 +35,23 @@ const MAX_NAME_LENGTH = 500;
 
 function parse(patterns: readonly RegExp[], fileName: string): PlatformName | null {
   for (const pattern of patterns) {
-    const { name, id = '', late, prefix } = pattern.exec(fileName.slice(0, MAX_NAME_LENGTH).normalize())?.groups ?? {};
-    if (name !== undefined) return { name: name.trim(), id, late: late !== undefined, key: prefix ?? `${name}_${id}` };
+    const { name, id = '', late, prefix, title = '' } = pattern.exec(fileName.slice(0, MAX_NAME_LENGTH).normalize())?.groups ?? {};
+    if (name !== undefined) return { name: name.trim(), id, late: late !== undefined, key: prefix ?? `${name}_${id}`, title };
   }
   return null;
 }
 
 /** Parses a Moodle, Blackboard or Brightspace name. */
 export const parsePlatformName = (fileName: string): PlatformName | null => parse(DISTINCTIVE_PATTERNS, fileName);
+
+/**
+ * Blackboard puts an underscore between the title and the user name, and both may contain more. The shortest title that another
+ * file of the download has shows where the user name starts.
+ */
+export function withFullUserName(parsed: PlatformName, titles: ReadonlySet<string>): PlatformName {
+  const end = Array.from(parsed.title.matchAll(/_/g), ({ index }) => index).find((index) => titles.has(parsed.title.slice(0, index)));
+  return end === undefined ? parsed : { ...parsed, name: parsed.key.slice(end + 1), id: parsed.key.slice(end + 1) };
+}
 
 /** Ordinary names such as `cs_451_2026_fall.zip` match too, so the caller must check the context. */
 export const parseCanvasName = (fileName: string): PlatformName | null => parse(CANVAS_PATTERNS, fileName);

@@ -1,6 +1,6 @@
 // Decides which student each file belongs to: by the platform's ID, or else by a folder that holds one student's work.
 // When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
-import { parseCanvasName, parsePlatformName, type PlatformName } from './hand-in-names.ts';
+import { parseCanvasName, parsePlatformName, withFullUserName, type PlatformName } from './hand-in-names.ts';
 
 export interface PathPart {
   readonly name: string;
@@ -32,11 +32,13 @@ interface TreeNode extends PathPart {
   readonly children: Map<string, TreeNode>;
   /** All files at or below this node. */
   readonly files: LocatedFile[];
+  /** Several students have a folder of this name, such as `part1`. */
+  hasSharedName?: boolean;
 }
 
-/** Folder names that describe their content and not a person. */
-const GENERIC_FOLDER =
-  /^(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
+/** Names that describe the content and not a person. Gradescope's `submission_4711` is one student's folder. */
+const GENERIC_NAME =
+  /^(?!submission_\d{3})(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|tutorial|seminar|lab|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
 
 /** Returns the owner of each file, in the order of `files`. */
 export function findOwners(files: readonly LocatedFile[]): readonly Owner[] {
@@ -46,12 +48,14 @@ export function findOwners(files: readonly LocatedFile[]): readonly Owner[] {
     for (const node of folder.children.values()) {
       // macOS mirrors the students' file names under these names.
       if (node.name === '__MACOSX' || node.name.startsWith('._')) continue;
-      const owner = platformOwner(node) ?? canvasOwner(node, context) ?? folderOwner(node, context);
+      const owner = platformOwner(node, context) ?? canvasOwner(node, context) ?? folderOwner(node, context);
       if (owner === null) visit(node, node.kind === 'parent');
       else for (const file of node.files) owners.set(file, owner);
     }
   };
-  visit(buildTree(files), true);
+  const root = buildTree(files);
+  markSharedNames(root);
+  visit(root, true);
   return files.map((file) => owners.get(file) ?? NO_OWNER);
 }
 
@@ -70,6 +74,22 @@ function buildTree(files: readonly LocatedFile[]): TreeNode {
   return root;
 }
 
+function markSharedNames(root: TreeNode): void {
+  const foldersByName = new Map<string, TreeNode[]>();
+  const collect = (node: TreeNode): void => {
+    if (mayNameStudent(node)) {
+      const folders = foldersByName.get(displayName(node)) ?? [];
+      folders.push(node);
+      foldersByName.set(displayName(node), folders);
+    }
+    node.children.forEach(collect);
+  };
+  collect(root);
+  for (const folders of foldersByName.values())
+    if (folders.length > 1 && hasSeveralNamedAuthors(folders.flatMap(({ files }) => files)) && !folders.some(isNamedAfterAuthor))
+      for (const folder of folders) folder.hasSharedName = true;
+}
+
 /** Facts about a folder that help to interpret the names of its entries. */
 interface Context {
   readonly path: string;
@@ -78,7 +98,10 @@ interface Context {
   readonly hasSeveralEntries: boolean;
   /** At least half of the subfolders hold several students, so the others are probably sections too. */
   readonly hasSections: boolean;
+  readonly blackboardTitles: ReadonlySet<string>;
   readonly hasSeveralCanvasIds: boolean;
+  /** The archives of two courses, such as `cs_451_2026_a.zip` and `cs_452_2026_a.zip`, differ only in the apparent ID. */
+  readonly hasSeveralCanvasNames: boolean;
   readonly hasCanvasFile: boolean;
   readonly canvasFilesHaveSeveralAuthors: boolean;
 }
@@ -87,13 +110,17 @@ function contextOf(folder: TreeNode, isSelection: boolean): Context {
   const canvasFiles = entriesOf(folder).filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
   const subfolders = entriesOf(folder).filter(mayNameStudent);
   const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && holdsClass(entry));
+  // An assignment file or a README beside the class's folder must not turn that folder into a student.
+  const mayBeSubmission = ({ kind, files }: TreeNode): boolean =>
+    isSelection ? kind === 'folder' : kind !== 'file' || files.some(({ author }) => author !== null);
   return {
     path: folder.path,
     hasSections: 2 * sections.length >= subfolders.length,
     isSelection,
-    // Selecting the assignment file along with the class's folder must not turn that folder into a student.
-    hasSeveralEntries: entriesOf(folder).filter((entry) => !isSelection || entry.kind === 'folder').length > 1,
+    hasSeveralEntries: entriesOf(folder).filter(mayBeSubmission).length > 1,
+    blackboardTitles: new Set(entriesOf(folder).flatMap((entry) => parsePlatformName(entry.name)?.title ?? [])),
     hasSeveralCanvasIds: isCanvasDownload(folder),
+    hasSeveralCanvasNames: new Set(entriesOf(folder).flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
     hasCanvasFile: canvasFiles.length > 0,
     canvasFilesHaveSeveralAuthors: hasSeveralAuthors(canvasFiles.flatMap((entry) => entry.files)),
   };
@@ -106,22 +133,23 @@ const ownerFrom = ({ name, id, key, late }: PlatformName, scope = ''): Owner => 
   late,
 });
 
-function platformOwner(node: TreeNode): Owner | null {
+function platformOwner(node: TreeNode, { blackboardTitles }: Context): Owner | null {
   const parsed = parsePlatformName(node.name);
-  // A course folder such as `451 - Distributed Systems - Fall 2026` has the form of a Brightspace name.
+  // A course folder such as `451 - Distributed Systems - 2026-03-01` has the form of a Brightspace name.
   const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || holdsClass(node));
-  return parsed === null || isCourse ? null : ownerFrom(parsed);
+  return parsed === null || isCourse ? null : ownerFrom(withFullUserName(parsed, blackboardTitles));
 }
 
 function canvasOwner(node: TreeNode, context: Context): Owner | null {
   const parsed = canvasNameOf(node);
   if (parsed === null) return null;
-  const { hasSeveralCanvasIds, hasCanvasFile, canvasFilesHaveSeveralAuthors, isSelection, path } = context;
+  const { hasSeveralCanvasIds, hasSeveralCanvasNames, hasCanvasFile, canvasFilesHaveSeveralAuthors, isSelection, path } = context;
+  const isInDownload = !isSelection && (hasCanvasFile || (hasSeveralCanvasNames && !hasSeveralNamedAuthors(node.files)));
   // Canvas writes names in lowercase, unlike `Screenshot_2026_03_01.png`.
   const isStudent =
     node.kind === 'file'
       ? hasSeveralCanvasIds || (!canvasFilesHaveSeveralAuthors && !/^\p{Lu}/u.test(parsed.name))
-      : (hasCanvasFile && !isSelection && !holdsDownload(node)) || ((hasSeveralCanvasIds || hasCanvasFile) && !holdsClass(node));
+      : (isInDownload && !holdsDownload(node)) || ((hasSeveralCanvasIds || hasCanvasFile) && !holdsClass(node));
   return isStudent ? ownerFrom(parsed, `${path}/`) : null;
 }
 
@@ -142,11 +170,13 @@ const entriesOf = (node: TreeNode): readonly TreeNode[] =>
 const displayName = ({ name }: TreeNode): string => name.replace(/\.zip$/i, '').normalize();
 
 const mayNameStudent = (node: TreeNode): boolean =>
-  (node.kind === 'folder' || node.kind === 'archive') && !GENERIC_FOLDER.test(displayName(node));
+  (node.kind === 'folder' || node.kind === 'archive') && node.hasSharedName !== true && !GENERIC_NAME.test(displayName(node));
 
-/** Canvas names files, never folders. */
-const canvasNameOf = ({ kind, name }: TreeNode): PlatformName | null =>
-  kind === 'file' || kind === 'archive' ? parseCanvasName(name) : null;
+/** Canvas names files, never folders. `hw_1_2026_ada.json` only resembles a Canvas name. */
+function canvasNameOf({ kind, name }: TreeNode): PlatformName | null {
+  const parsed = kind === 'file' || kind === 'archive' ? parseCanvasName(name) : null;
+  return parsed === null || GENERIC_NAME.test(parsed.name) ? null : parsed;
+}
 
 function isCanvasDownload(node: TreeNode): boolean {
   const names = entriesOf(node).flatMap((entry) => canvasNameOf(entry) ?? []);
@@ -169,6 +199,8 @@ function holdsClass(node: TreeNode): boolean {
 /** Each run without a name counts as another author. */
 const hasSeveralAuthors = (files: readonly LocatedFile[]): boolean =>
   new Set(files.flatMap(({ author }, i) => (author === null ? [] : [wordsOf(author).join(' ') || i]))).size > 1;
+
+const hasSeveralNamedAuthors = (files: readonly LocatedFile[]): boolean => hasSeveralAuthors(files.filter(({ author }) => author !== ''));
 
 /** `Lovelace` and `lovelace_ada` are both named after Ada Lovelace. */
 function isNamedAfterAuthor(node: TreeNode): boolean {

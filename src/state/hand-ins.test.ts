@@ -36,10 +36,13 @@ describe('identifying students', () => {
     ['all/Zoë van den Berg_4711_assignsubmission_file_run.synod.json', 'Zoë van den Berg', '4711'],
     ['Default group_assignsubmission_file/run.json', 'Default group', ''],
     ['451 - Systems - Fall 2026/Ada_7_assignsubmission_file/bo_1_2_run.json', 'Ada', '7'],
+    ['451-01 - Systems - Fall 2026/Ada_7_assignsubmission_file/run.json', 'Ada', '7'],
+    ['451 - Systems - 2026-27/run.json', '', ''],
     ['Homework 3_alovelace_attempt_2026-03-01-12-00-00_run.synod.json', 'alovelace', 'alovelace'],
     ['Home_work_alovelace_attempt_2026-03-01-12-00-00.txt', 'alovelace', 'alovelace'],
     ['12345-67890 - Ada Lovelace - Mar 1, 2026 1200 PM/run.synod.json', 'Ada Lovelace', '12345-67890'],
     ['12345-67890 - Anne-Marie Duff - Mar 1, 2026 1200 PM - run.synod.json', 'Anne-Marie Duff', '12345-67890'],
+    ['12345-67890 - Ada Lovelace - 2026-03-01 1200/run.synod.json', 'Ada Lovelace', '12345-67890'],
     ['lovelaceada_LATE_12345_67890_run.synod.json', 'lovelaceada', '12345'],
     ['lovelaceada_12345_67890_my_run-1.synod.json', 'lovelaceada', '12345'],
     ['team_red_12_text.html', 'team_red', '12'],
@@ -66,8 +69,33 @@ describe('identifying students', () => {
     ['an archive each', { 'all.zip': zip({ 'Ada.zip': zip({ r: RUN }), 'Ben.zip': zip({ r: PDF }) }) }, ['Ada', 'Ben']],
     ['two class archives', { 'cs_1_2_a.zip': zip({ a: RUN, b: PDF }), 'cs_1_2_b.zip': zip({ c: RUN }) }, ['', '', '']],
     ['Canvas archives', { 'ada_1_2_w.zip': zip({ a: RUN, b: PDF }), 'bo_3_4_w.zip': zip({ c: RUN }) }, ['ada', 'bo']],
-    ['names that resemble Canvas’s', { hw_1_2026_a: run('A'), hw_1_2026_b: run('B'), hw_1_2026_c: PDF }, ['', '', '']],
+    ['names that resemble Canvas’s', { cs_1_2026_a: run('A'), cs_1_2026_b: run('B'), cs_1_2026_c: PDF }, ['', '', '']],
+    ['the assignment’s name in place of a Canvas student', { hw_1_2026_a: run('A'), hw_1_2026_b: PDF }, ['', '']],
+    [
+      'Canvas archives with several folders or runs',
+      { 'all/ada_1_2_w.zip': zip({ 'x/a': RUN, 'y/b': PDF }), 'all/bo_3_4_w.zip': zip({ c: RUN, d: RUN }) },
+      ['ada', 'bo', 'bo'],
+    ],
+    [
+      'two courses in a folder',
+      { 'all/cs_1_2_a.zip': zip({ a: RUN, b: RUN }), 'all/cs_3_2_a.zip': zip({ c: RUN, d: RUN }) },
+      ['', '', '', ''],
+    ],
+    [
+      'subfolders that every student has',
+      { 's1/part1/r': run('A'), 's1/part2/r': run('A'), 's2/part1/r': run('B'), 's2/part2/r': PDF, 's3/part1/r': PDF },
+      ['s1', 's1', 's2', 's3'],
+    ],
+    ['namesakes who typed different names', { 'Mon/Ada/r': run('Ada L'), 'Tue/Ada/r': run('Ada B') }, ['Ada #1', 'Ada #2']],
+    ['a README beside the class’s folder', { 'all.zip': zip({ 'CS451/a': run('A'), 'CS451/b': PDF, README: 'x' }) }, ['', '', '']],
+    ['tutorials', { 'Tutorial A/a': run('A'), 'Tutorial A/b': PDF, 'Tutorial B/c': run('C') }, ['', '', '']],
+    ['Gradescope', { 'all/submission_101/r': RUN, 'all/submission_102/r': PDF }, ['submission_101', 'submission_102']],
   ])('%s', async (_, files, expected) => expect(await students(files)).toEqual(expected));
+
+  it('keeps underscores in Blackboard user names', async () => {
+    const files = await read(Object.fromEntries(['a_li', 'b_li', 'cy'].map((id) => [`HW_1_${id}_attempt_2026-03-01-12-00-00_run`, RUN])));
+    expect(files.map((h) => h.studentId)).toEqual(['a_li', 'b_li', 'cy']);
+  });
 
   it('keeps two students’ files of the same name, but not the same file twice', async () => {
     const [ada, ben] = await Promise.all([read({ 'run.json': run('Ada') }), read({ 'run.json': run('Ben') })]);
