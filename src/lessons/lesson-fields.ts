@@ -32,7 +32,7 @@ export function readField(item: string): FoundField | null {
   if (match === null || !item.includes(':')) return null;
   const field = match[1]!.toLowerCase() as Field;
   const exact = match[2]!.endsWith(':');
-  if (!exact && (field === 'speed' || field === 'goal' || field === 'engine')) return null;
+  if (!exact && field !== 'look at' && field !== 'try' && field !== 'done') return null;
   // The colon of a URL, as in “Look at [the paper](https://…)”.
   if (field === 'look at' && /^[^:]*:\/\//.test(item)) return null;
   return { field, exact, text: item.slice(match[0].length) };

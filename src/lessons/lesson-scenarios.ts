@@ -45,10 +45,14 @@ function directiveOf(line: string): Directive[] {
 const ANY_NODES = 99;
 const SAMPLE_LINES = 20;
 
-/** Whether a code block looks like a scenario: one of its first lines is a directive, or it has only comments. */
+/**
+ * Whether a code block looks like a scenario: one of its first lines is a directive, or it has only comments. Lines that take free
+ * text count only if the block has nothing else, because `try {` and `title Paxos` also occur in program code and diagrams.
+ */
 export function isScenarioCode(lines: readonly string[]): boolean {
   const sample = lines.filter((line) => /^\s*[^\s#]/.test(line)).slice(0, SAMPLE_LINES);
-  return sample.length === 0 || sample.some((line) => directiveOf(cleanText(line)).length > 0);
+  const directives = sample.flatMap((line) => directiveOf(cleanText(line)));
+  return directives.length === sample.length || directives.some(({ kind }) => kind !== 'head');
 }
 
 const actsOf = (d: Directive): LessonAct[] =>

@@ -44,6 +44,14 @@ describe('structure', () => {
     expect(lessonOf(START + body).stops[0]!.look).toEqual([{ panel: 'log', label: 'here' }]);
   });
 
+  it.each(['try {\n  send(accept);\n}', 'title Paxos\nA->B: Prepare'])('does not run the unlabelled code %j', (code) => {
+    expect(proseOf(`\`\`\`\n${code}\n\`\`\``)).toBe(code);
+  });
+
+  it.each(['Language skills needed: none', 'Teaches one idea: quorums', 'Builds on last week: logs'])('shows the item “%s”', (item) => {
+    expect(lessonOf(START.replace('## Stop', `- ${item}\n\n## Stop`)).intro).toEqual([`- ${item}`]);
+  });
+
   it('accepts underlined, closed and formatted headings', () => {
     const text = 'The **title**\n===\n\nOne\n---\n\n## Two `x` ##\n';
     expect(lessonOf(text)).toMatchObject({ id: 'the-title', title: 'The title', stops: [{ title: 'One' }, { title: 'Two x' }] });
