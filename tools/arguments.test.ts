@@ -25,6 +25,7 @@ describe('the CLI', () => {
     ['run a --out -b', { out: '-b' }],
     ['run a --seed 1 --seed=2', { seed: 2 }],
     ['verify -- -o --progress --', { files: ['-o', '--progress', '--'], progress: false }],
+    ['verify -- -h --help', { files: ['-h', '--help'] }],
     ['explore --json a --crashes=1 --timeouts 2', { files: ['a'], json: true, bounds: { '--crashes': 1, '--timeouts': 2 } }],
     ['--port=0 --no-open', { command: 'lab', port: 0, browser: false }],
   ])('reads %s', (line, options) => expect(read(line)).toMatchObject(options));

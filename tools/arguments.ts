@@ -92,7 +92,11 @@ export function rangeValue(option: Option): { readonly first: number; readonly l
   return { first: Number(range[1]), last: Number(range[2]) };
 }
 
-export const asksForHelp = (args: readonly string[]): boolean => args.includes('--help') || args.includes('-h');
+/** Arguments after `--` are file names. A leading `--` is one that npm passed on. */
+export function asksForHelp(args: readonly string[]): boolean {
+  const end = args.indexOf('--', 1);
+  return args.slice(0, end < 0 ? undefined : end).some((arg) => arg === '--help' || arg === '-h');
+}
 
 /** Reads a tool's arguments with `read`. Prints the usage and exits on `--help` (code 0) and on a usage error (code 2). */
 export function readArgumentsOrExit<T>(usage: string, read: (args: readonly string[]) => T): T {
