@@ -5,7 +5,7 @@ import { engineFor } from '../engines/load.ts';
 import { ABOUT_LIMITS, type Bookmark } from '../history/about.ts';
 import { printAssignment } from '../scenario/assignment.ts';
 import { isChallenge, readChallenge } from '../scenario/challenge.ts';
-import { namedEngine, withEngine } from '../scenario/engine-line.ts';
+import { appendEngine, namedEngine } from '../scenario/engine-line.ts';
 import { isScenario } from '../scenario/looks-like.ts';
 import { WORLDS } from '../scenario/worlds.ts';
 import { ENGINE_VERSION } from '../trace/version.ts';
@@ -64,7 +64,8 @@ async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' 
   const namedByStart = namedEngine(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)
     throw new Refused(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
-  if (isScenario(start)) return planScenario(request, title, named === null ? start : withEngine(start, named), printAssignment(challenge));
+  if (isScenario(start))
+    return planScenario(request, title, named === null ? start : appendEngine(start, named), printAssignment(challenge));
   const engine = engineFor(engineOf(start));
   if (engine === ENGINE_VERSION) return { engine, request };
   const trace = openSource({ name, text: start });

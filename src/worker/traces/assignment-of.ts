@@ -5,7 +5,7 @@ import { isTrace } from '../../engines/engine-of.ts';
 import type { Challenge } from '../../engines/engine.ts';
 import { assignmentIn, type Assignment } from '../../scenario/assignment.ts';
 import { readChallenge, type Origin } from '../../scenario/challenge.ts';
-import { namedEngine, withEngine } from '../../scenario/engine-line.ts';
+import { appendEngine, namedEngine } from '../../scenario/engine-line.ts';
 import { worldText } from '../../scenario/worlds.ts';
 import { cutRun } from '../../trace/cut.ts';
 import { FILE_VERSION, readTrace, writeTrace, type TraceFile } from '../../trace/trace-file.ts';
@@ -25,7 +25,7 @@ export async function loadAssignment(name: string, text: string, other: (file: s
   const { scenario, world, engine } = assignment;
   if (isTrace(scenario) || world !== null) return assignment;
   const { fromLine } = must(readChallenge(text, name));
-  const { notice } = must(await chooseEngine([engine === null ? scenario : withEngine(scenario, engine)]), `${name}, line ${fromLine}: `);
+  const { notice } = must(await chooseEngine([engine === null ? scenario : appendEngine(scenario, engine)]), `${name}, line ${fromLine}: `);
   return { ...assignment, notice };
 }
 

@@ -89,3 +89,9 @@ it.each([
   ['engine 99\nfrom world:calm', /Engine 99 is unknown/],
   ['engine 4\nfrom below\nengine 3', /names engine 3/],
 ])('rejects the challenge %j', (lines, error) => expect(() => assignmentOf('c', `goal leader\n${lines}`, released)).toThrow(error));
+
+it.each([3, 4])('keeps the scenario’s line numbers in errors when the challenge names engine %i', (engine) =>
+  expect(loadAssignment('c', `engine ${engine}\ngoal leader\nfrom s`, () => 'cluster 3\nexpect chosen 9')).rejects.toThrow(
+    'line 3: Line 2:',
+  ),
+);
