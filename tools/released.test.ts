@@ -142,7 +142,7 @@ describe('the corpus of the current engine', () => {
     expect(missing, help).toEqual([]);
   });
 
-  it('can be generated, and its traces verify', { tags: ['slow'] }, async () => {
+  it('can be generated, and its traces verify', { tags: ['soak'] }, async () => {
     const traces = [...corpusFiles()].filter(({ name }) => name.endsWith('.synod'));
     expect(traces.length).toBeGreaterThan(100);
     expect(await unequal(traces, tracesOf)).toEqual([]);

@@ -1,90 +1,106 @@
-// `npm test`: sets up, then passes everything: types, lint, format, unit tests (tidy among them), the build, and the journeys in a browser.
-// Goes on after a failure, so that one run shows all of them. Its last line is `N passed, N failed`.
+// Runs one tier of checks and tests (docs/DEVELOPMENT.md). Continues after a failure, and ends with the line `N passed, N failed`.
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { parseArgs } from 'node:util';
+import { requireBrowser, VARIABLE as BROWSER_VARIABLE } from './browser.mjs';
+import { buildIfStale } from './build-if-stale.mjs';
+import { wantOthers } from './other-programs.mjs';
 import { install, requireNode, ROOT, run } from './setup.mjs';
 
+/** The arguments with which Vitest and Playwright select the tests of each tier. `quick` and `slow` do not overlap. */
+const TIERS = {
+  quick: { unit: ['--tagsFilter', '!slow && !soak'], e2e: ['--project', 'chromium', '--grep', '@smoke'] },
+  slow: { unit: ['--tagsFilter', 'slow'], e2e: ['--project', 'chromium', '--grep-invert', '@smoke|@soak'] },
+  all: { unit: [], e2e: [] },
+};
+const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
+const TEST_STEPS = { 'unit tests': runUnitTests, build: () => countOne(buildIfStale()), journeys: runEndToEndTests };
+const STEP_NAMES = [...Object.keys(STATIC_CHECKS), ...Object.keys(TEST_STEPS)];
+
 requireNode();
+const { tier, steps } = readArguments();
 install();
 
-const RESULTS = `${ROOT}test-results/`;
-rmSync(RESULTS, { recursive: true, force: true });
+const reports = `${ROOT}test-results/${tier}/`;
+rmSync(reports, { recursive: true, force: true });
+const missingPrograms = [];
+const total = { passed: 0, failed: 0 };
+const startedAt = Date.now();
 
-const bin = (path, ...args) => run(process.execPath, [`node_modules/${path}`, ...args]);
-const plain = (result) => (result.status === 0 ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 });
+// The static checks are mostly single-threaded, so they run side by side.
+await Promise.all(steps.filter((name) => name in STATIC_CHECKS).map((name) => runStep(name, () => runStaticCheck(STATIC_CHECKS[name]))));
+for (const name of steps.filter((name) => name in TEST_STEPS)) await runStep(name, TEST_STEPS[name]);
 
-const steps = [
-  ['types of the page', () => plain(bin('typescript/bin/tsc', '--noEmit'))],
-  ['types of the pure folders', () => plain(bin('typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.pure.json'))],
-  ['types of the worker', () => plain(bin('typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.worker.json'))],
-  ['format', () => plain(bin('prettier/bin/prettier.cjs', '--check', '--log-level', 'warn', '.'))],
-  ['lint', async () => plain(await linted)],
-  [
-    'unit tests',
-    () =>
-      counted(
-        bin('vitest/vitest.mjs', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${RESULTS}unit.json`),
-        unitCounts,
-      ),
-  ],
-  ['build', () => plain(bin('vite/bin/vite.js', 'build'))],
-  ['journeys', journeys],
-];
+for (const message of missingPrograms) console.log(`\n${message}`);
+console.log(`\nThe tier "${tier}" took ${secondsSince(startedAt)} s.\n${total.passed} passed, ${total.failed} failed`);
+process.exit(total.failed > 0 || total.passed === 0 ? 1 : 0);
 
-async function journeys() {
-  const { requireBrowser, VARIABLE } = await import('./browser.mjs');
-  const { wantOthers } = await import('./other-programs.mjs');
-  process.env[VARIABLE] = await requireBrowser();
-  untried.push(...wantOthers());
-  process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = `${RESULTS}journeys.json`;
-  const result = bin('@playwright/test/cli.js', 'test', '--config', 'e2e/playwright-config.ts', '--reporter', 'list,json');
-  return counted(result, journeyCounts);
-}
-
-/** True numbers from the runner's own report; a runner that failed without one is a failure. */
-function counted(result, count) {
+function readArguments() {
   try {
-    const found = count();
-    return result.status !== 0 && found.failed === 0 ? { ...found, failed: 1 } : found;
+    const { values, positionals } = parseArgs({ options: { tier: { type: 'string', default: 'quick' } }, allowPositionals: true });
+    if (!Object.hasOwn(TIERS, values.tier)) throw new Error(`Unknown tier "${values.tier}".`);
+    // Released versions had a step for each TypeScript project, such as "types of the page".
+    const requested = positionals.map((name) => name.replace(/^types of .*/, 'types'));
+    const unknown = requested.find((name) => !STEP_NAMES.includes(name));
+    if (unknown !== undefined) throw new Error(`Unknown step "${unknown}".`);
+    const defaults = values.tier === 'slow' ? Object.keys(TEST_STEPS) : STEP_NAMES;
+    return { tier: values.tier, steps: requested.length > 0 ? STEP_NAMES.filter((name) => requested.includes(name)) : defaults };
   } catch (error) {
-    console.error(`No report of this step can be read: ${error.message}`);
-    return { passed: 0, failed: 1 };
+    console.error(`${error.message}\nUsage: npm test -- [--tier ${Object.keys(TIERS).join('|')}] [STEP…]\nSteps: ${STEP_NAMES.join(', ')}`);
+    process.exit(2);
   }
 }
 
-function unitCounts() {
-  const { numPassedTests, numFailedTests } = JSON.parse(readFileSync(`${RESULTS}unit.json`, 'utf8'));
-  return { passed: numPassedTests, failed: numFailedTests };
-}
-
-function journeyCounts() {
-  const { stats } = JSON.parse(readFileSync(`${RESULTS}journeys.json`, 'utf8'));
-  // A flaky journey is a failed one.
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped };
-}
-
-/** Works on a core of its own from now on; what it says is shown when its turn comes. */
-async function begun(path, ...args) {
-  const child = spawn(process.execPath, [`node_modules/${path}`, ...args], { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
-  const ended = new Promise((resolve) => child.once('close', resolve));
-  for await (const words of child.stdout) process.stdout.write(words);
-  return { status: await ended };
-}
-
-const only = process.argv.slice(2);
-/** Programs that are not there: said, and no failure. */
-const untried = [];
-const wanted = (name) => only.length === 0 || only.includes(name);
-const linted = wanted('lint') ? begun('eslint/bin/eslint.js', '--max-warnings', '0', '.') : null;
-const total = { passed: 0, failed: 0 };
-for (const [name, step] of steps) {
-  if (!wanted(name)) continue;
-  console.log(`\n— ${name}`);
+async function runStep(name, step) {
+  const stepStartedAt = Date.now();
+  console.log(`— ${name}`);
   const { passed, failed } = await step();
-  console.log(`${name}: ${passed} passed, ${failed} failed`);
+  console.log(`${name}: ${passed} passed, ${failed} failed (${secondsSince(stepStartedAt)} s)`);
   total.passed += passed;
   total.failed += failed;
 }
-for (const sentence of untried) console.log(`\n${sentence}`);
-console.log(`\n${total.passed} passed, ${total.failed} failed`);
-process.exit(total.failed > 0 || total.passed === 0 ? 1 : 0);
+
+/** Buffers the output, so that concurrent checks do not interleave. */
+async function runStaticCheck(command) {
+  const child = spawn(`${command} 2>&1`, { cwd: ROOT, shell: true, stdio: ['ignore', 'pipe', 'inherit'] });
+  const [output, status] = await Promise.all([text(child.stdout), new Promise((resolve) => child.once('close', resolve))]);
+  if (status !== 0) process.stdout.write(output);
+  return countOne(status === 0);
+}
+
+function runUnitTests() {
+  const report = `${reports}unit.json`;
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  const { status } = run(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...TIERS[tier].unit, ...reporters]);
+  return countReport(status, report, (json) => ({ passed: json.numPassedTests, failed: json.numFailedTests }));
+}
+
+async function runEndToEndTests() {
+  if (!buildIfStale()) return countOne(false);
+  const report = `${reports}e2e.json`;
+  const env = { ...process.env, [BROWSER_VARIABLE]: await requireBrowser(), PLAYWRIGHT_JSON_OUTPUT_NAME: report };
+  if (tier === 'all') missingPrograms.push(...wantOthers());
+  const options = ['--config', 'e2e/playwright-config.ts', '--reporter', 'list,json', '--output', `${reports}e2e`, ...TIERS[tier].e2e];
+  const { status } = run(process.execPath, ['node_modules/@playwright/test/cli.js', 'test', ...options], { env });
+  return countReport(status, report, ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected + stats.flaky + stats.skipped }));
+}
+
+function countOne(passed) {
+  return passed ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 };
+}
+
+/** A runner can fail without a failed test, for example when a file does not load. That counts as one failure. */
+function countReport(status, path, count) {
+  try {
+    const counts = count(JSON.parse(readFileSync(path, 'utf8')));
+    return status !== 0 && counts.failed === 0 ? { ...counts, failed: 1 } : counts;
+  } catch (error) {
+    console.error(`Cannot read the report of this step: ${error.message}`);
+    return countOne(false);
+  }
+}
+
+function secondsSince(time) {
+  return Math.round((Date.now() - time) / 1000);
+}

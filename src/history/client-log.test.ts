@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
+import { PAXOS_SEEDS } from '../sim/search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../sim/search/run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
 import { ClientHistory, MAX_OPERATIONS } from '../sim/linearizability/operations.ts';
@@ -44,7 +45,7 @@ describe('what the clients saw', () => {
     expect(judged(t)).toEqual(whole);
   });
 
-  it('begins in the middle of a long run, and says what came before', () => {
+  it('begins in the middle of a long run, and says what came before', { tags: ['slow'] }, () => {
     const t = lived({ config: { ...config, thinkMicros: 0 } }, 420_000);
     const { acknowledged } = t.live.counters;
     expect(acknowledged).toBeGreaterThan(MAX_OPERATIONS);
@@ -62,7 +63,7 @@ describe('what the clients saw', () => {
   });
 
   it('names the smallest part that no order explains, where reads ask nobody (Q2 off)', () => {
-    for (let seed = 1; seed <= 400; seed++) {
+    for (let seed = PAXOS_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
       const found = runSeed(seed, { ...SEARCH_DEFAULTS, switches: ['read-without-quorum'], only: ['I10'] });
       if (found.violation?.invariant !== 'I10') continue;
       // The live check speaks when the answer leaves: the client hears it a little later.

@@ -11,7 +11,7 @@ const MOVES = 12;
 
 const FAULTS = ['A1', 'A2', 'A3', 'A5', 'D1', 'D2', 'D3', 'D4', 'D5', 'E1', 'E2', 'L1', 'L3', 'L4', 'L5', 'L7', 'R1', 'R2', 'R3', 'S2'];
 
-it('accepts what the rules allow, and names a rule that is broken by the rest', () => {
+it('accepts what the rules allow, and names a rule that is broken by the rest', { tags: ['slow'] }, () => {
   const stream = makeStream(14, 'moves');
   const named = new Set<string>();
   const mistakes: string[] = [];

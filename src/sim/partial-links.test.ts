@@ -2,6 +2,7 @@
 // election time-outs, and the lead settles (E5, E6).
 import { expect, it } from 'vitest';
 import { below, chance, makeStream, pick, type Stream } from '../base/prng.ts';
+import { seedRanges } from '../base/tier-testing.ts';
 import type { NodeId } from '../base/units.ts';
 import { DEFAULT_CONFIG } from './config.ts';
 import { makeWorld, type World } from './world.ts';
@@ -37,17 +38,18 @@ function longestSilence(world: World, spanMicros: number): { readonly silence: n
   return { silence: Math.max(silence, world.now - last), elections };
 }
 
-it('[E5] [E6] clients are answered within 8T of the fault, and few elections follow', () => {
-  for (let seed = 1; seed <= 20; seed++) {
-    const s = makeStream(seed, 'partial links');
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed, nodes: pick(s, [3, 5, 5, 7]), clients: 3 } });
-    longestSilence(world, 2_000_000);
-    for (let fault = 0; fault < 3; fault++) {
-      cutSome(world, s);
-      if (chance(s, 300_000)) world.apply({ kind: 'campaign', node: 1 + below(s, world.nodes.length) }, world.now);
-      const { silence, elections } = longestSilence(world, 4_000_000);
-      expect(silence, `seed ${seed}, fault ${fault}`).toBeLessThanOrEqual(8 * T);
-      expect(elections, `seed ${seed}, fault ${fault}`).toBeLessThan(8);
+for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 8, soak: 20 }))
+  it(`[E5] [E6] clients are answered within 8T of the fault, and few elections follow: ${label}`, { tags }, () => {
+    for (const seed of seeds) {
+      const s = makeStream(seed, 'partial links');
+      const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed, nodes: pick(s, [3, 5, 5, 7]), clients: 3 } });
+      longestSilence(world, 2_000_000);
+      for (let fault = 0; fault < 3; fault++) {
+        cutSome(world, s);
+        if (chance(s, 300_000)) world.apply({ kind: 'campaign', node: 1 + below(s, world.nodes.length) }, world.now);
+        const { silence, elections } = longestSilence(world, 4_000_000);
+        expect(silence, `seed ${seed}, fault ${fault}`).toBeLessThanOrEqual(8 * T);
+        expect(elections, `seed ${seed}, fault ${fault}`).toBeLessThan(8);
+      }
     }
-  }
-});
+  });

@@ -79,14 +79,19 @@ describe('events in words', () => {
   });
 
   it('are sentences: bounded, ended, without straight apostrophes, undefined things or doubled spaces', () => {
+    const malformed: DescribedEvent[] = [];
     for (const play of PLAYS)
       perform(play, (record, world) => {
-        const { text, causeText, cause } = describeEvent(record, world);
-        expect(text.length).toBeLessThan(520);
-        expect(text).toMatch(/^[A-Za-z“].*[.]$/);
-        expect(`${text} ${causeText}`).not.toMatch(/'|undefined|null|NaN|\[object| {2}|!/);
-        if (cause !== null) expect(cause).toBeLessThan(record.number);
+        const described = describeEvent(record, world);
+        const { text, causeText, cause } = described;
+        const wellFormed =
+          text.length < 520 &&
+          /^[A-Za-z“].*[.]$/.test(text) &&
+          !/'|undefined|null|NaN|\[object| {2}|!/.test(`${text} ${causeText}`) &&
+          (cause === null || cause < record.number);
+        if (!wellFormed) malformed.push(described);
       });
+    expect(malformed.slice(0, 3)).toEqual([]);
   });
 
   it('say why a node that is asked to start an election does not', () => {

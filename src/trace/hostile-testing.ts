@@ -25,14 +25,25 @@ const VALUES: readonly (readonly [string, unknown])[] = [
 
 /** `good`: the text of a trace that opens, with branches, inputs, bookmarks and digests. */
 export function* hostileFiles(good: string): Generator<HostileFile> {
+  yield* malformedFiles(good);
+  yield* expensiveFiles(good);
+}
+
+/** The hostile files that are cheap to create and to refuse. */
+export function* malformedFiles(good: string): Generator<HostileFile> {
   const lines = good.trimEnd().split('\n');
   yield* cut(good);
   yield* lineByLine(lines);
   yield* retyped(lines);
   yield* poisoned(lines);
   yield* encoded(good);
-  yield* overgrown(lines);
   yield* scrambled(good);
+}
+
+/** The hostile files that are huge or that claim a very long run. */
+export function* expensiveFiles(good: string): Generator<HostileFile> {
+  const lines = good.trimEnd().split('\n');
+  yield* overgrown(lines);
   yield* endless(lines);
 }
 

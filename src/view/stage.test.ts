@@ -196,13 +196,17 @@ describe('motion', () => {
     for (let p = 0; p <= 1; p += 0.05) expect(meet({ ...pointOn(path, p), w: 1, h: 1 }, between)).toBe(false);
   });
 
-  it('in every ready world, on every screen, no message passes over a card that it does not concern, or leaves the picture', () => {
-    for (const [screen, size] of Object.entries(SCREENS))
-      for (const [nodes, clients] of worldSizes()) {
-        const l = layoutStage(size, ids(nodes), clients);
-        expect(astray(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
-      }
-  });
+  it(
+    'in every ready world, on every screen, no message passes over a card that it does not concern, or leaves the picture',
+    { tags: ['slow'] },
+    () => {
+      for (const [screen, size] of Object.entries(SCREENS))
+        for (const [nodes, clients] of worldSizes()) {
+          const l = layoutStage(size, ids(nodes), clients);
+          expect(astray(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
+        }
+    },
+  );
 
   it('goes on with virtual time alone; one that is lost stops and fades', () => {
     const f = { sentAt: 1000, arrivesAt: 11_000 };

@@ -130,7 +130,7 @@ function check(clause: Clause, answer: Answer, both: readonly [Bare, Bare]): voi
 }
 
 describe('the verdict on two runs', () => {
-  it('says of random pairs only what is so in both', () => {
+  it('says of random pairs only what is so in both', { tags: ['slow'] }, () => {
     const told = new Map<Clause['kind'], number>();
     for (let seed = 1; seed <= 60; seed++) {
       const course = randomRun(seed);

@@ -4,6 +4,7 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { below, makeStream } from '../base/prng.ts';
+import { seedRanges } from '../base/tier-testing.ts';
 import { Timeline } from '../history/timeline.ts';
 import type { Config } from '../sim/config.ts';
 import type { Input, RunHeader } from '../sim/inputs.ts';
@@ -79,7 +80,7 @@ describe.each([
   ['memory', () => new Device()],
   ['IndexedDB', () => new IndexedDevice()],
 ] as const)('a random run in %s, killed at a random commit', (kind, make) => {
-  it('is found again, with every disk as it is stored', async () => {
+  it('is found again, with every disk as it is stored', { tags: ['slow'] }, async () => {
     let truncated = 0;
     let added = 0;
     for (let seed = 1; seed <= (kind === 'memory' ? 60 : 20); seed++) {
@@ -157,24 +158,25 @@ describe('the default world, with a checkpoint every 50 slots', () => {
 describe('without its journal', () => {
   const nothingLost = ({ kind }: Input): boolean => kind !== 'lose-disk' && kind !== 'damage';
 
-  it('a run goes on from the checkpoints and logs on its disks, and no check speaks', async () => {
-    for (let seed = 1; seed <= 16; seed++) {
-      const device = new Device();
-      const header = { config: { ...drawConfig(seed, []), checkpointEvery: 5, battery: false } };
-      await live(device, header, seed, 1_200, nothingLost);
-      const bare = new Device();
-      for (const [key, text] of device.tables.meta) bare.tables.meta.set(key, text);
-      bare.tables.rows.push(...device.tables.rows);
-      const page = await Page.open(bare);
-      expect([seed, page.notices]).toEqual([seed, ['storage-restarted']]);
-      await page.ask('play', { speed: 300 });
-      await page.pass(40);
-      await page.ask('pause');
-      const { violation } = page.frame.frame;
-      expect([seed, violation?.says ?? null, page.run.halted]).toEqual([seed, null, null]);
-      expect((await page.ask('digest')).disksMatchStore).toBe(true);
-      const history = await page.ask('check-history');
-      expect([seed, history.window]).toEqual([seed, null]);
-    }
-  });
+  for (const { seeds, label, tags } of seedRanges({ quick: 1, slow: 4, soak: 16 }))
+    it(`a run goes on from the checkpoints and logs on its disks, and no check fails: ${label}`, { tags }, async () => {
+      for (const seed of seeds) {
+        const device = new Device();
+        const header = { config: { ...drawConfig(seed, []), checkpointEvery: 5, battery: false } };
+        await live(device, header, seed, 1_200, nothingLost);
+        const bare = new Device();
+        for (const [key, text] of device.tables.meta) bare.tables.meta.set(key, text);
+        bare.tables.rows.push(...device.tables.rows);
+        const page = await Page.open(bare);
+        expect([seed, page.notices]).toEqual([seed, ['storage-restarted']]);
+        await page.ask('play', { speed: 300 });
+        await page.pass(40);
+        await page.ask('pause');
+        const { violation } = page.frame.frame;
+        expect([seed, violation?.says ?? null, page.run.halted]).toEqual([seed, null, null]);
+        expect((await page.ask('digest')).disksMatchStore).toBe(true);
+        const history = await page.ask('check-history');
+        expect([seed, history.window]).toEqual([seed, null]);
+      }
+    });
 });

@@ -1,16 +1,19 @@
-// Hostile files through the engine's own door: some nine hundred, each refused with a sentence that says where, what was found and what was
-// expected, or opened as the run that it is; none is executed far, none touches the run that is open.
-import { describe, expect, it, vi } from 'vitest';
+// Opens about a thousand hostile trace files. Each is either refused with its location and cause, or opened as a valid run.
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { Moment } from '../history/moment.ts';
-import { hostileFiles } from '../trace/hostile-testing.ts';
+import { expensiveFiles, malformedFiles, type HostileFile } from '../trace/hostile-testing.ts';
 import { Page } from './testing.ts';
 
-/** What a digest confirms, and as much again to come to it. */
-const MOST_EVENTS = 45_000;
-/** Without digests, all that the file says, and nothing beyond. */
+/** The events that one digest confirms, plus the events executed to reach them. */
+const MAX_EVENTS = 45_000;
+/** These files have no digests, so all the events that they claim are executed. */
 const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;
+/** Files that are still valid: only text or an insignificant line order changed, or the branches are short enough to execute. */
+const MAY_OPEN =
+  /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 
-async function openingOf(page: Page, name: string, text: string): Promise<string | null> {
+/** Returns the error message, or null if the file opened. */
+async function tryToOpen(page: Page, { name, text }: HostileFile): Promise<string | null> {
   try {
     await page.ask('open-trace', { name, text });
     return null;
@@ -19,53 +22,60 @@ async function openingOf(page: Page, name: string, text: string): Promise<string
   }
 }
 
-/** Refused ones, and the longest way that one of them was executed. */
-async function feed(page: Page, good: string): Promise<{ refused: number; opened: string[] }> {
-  const stepped = vi.spyOn(Moment.prototype, 'step');
-  const opened: string[] = [];
+/** A spy would retain the arguments of millions of calls. */
+function countSteps(): { steps: number } {
+  const counter = { steps: 0 };
+  const { step } = Moment.prototype;
+  Moment.prototype.step = function (journal) {
+    counter.steps++;
+    return step.call(this, journal);
+  };
+  onTestFinished(() => void (Moment.prototype.step = step));
+  return counter;
+}
+
+async function pageWithRun(): Promise<Page> {
+  const page = await Page.open();
+  await page.ask('play', { speed: 1 });
+  await page.pass(500);
+  await page.ask('seek', { event: 60 });
+  await page.ask('input', { input: { kind: 'crash', node: 1 } });
+  await page.ask('step', { unit: 'message', direction: 1 });
+  await page.ask('about', { title: 'A run', author: 'Ada', notes: 'First.\nThen.' });
+  await page.ask('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 40, title: 'Here', text: 'Look.' } });
+  return page;
+}
+
+/** Opens each file that is derived from a valid trace, and returns how many were refused. */
+async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise<number> {
+  const page = await pageWithRun();
+  const counter = countSteps();
   let refused = 0;
   let before = await page.ask('digest');
-  for (const { name, text } of hostileFiles(good)) {
-    stepped.mockClear();
-    const sentence = await openingOf(page, name, text);
-    expect([name, stepped.mock.calls.length <= (UNCONFIRMED.test(name) ? 1_050_000 : MOST_EVENTS)]).toEqual([name, true]);
-    if (sentence === null) {
-      opened.push(name);
+  for (const file of derive((await page.ask('save')).text)) {
+    const { name } = file;
+    counter.steps = 0;
+    const message = await tryToOpen(page, file);
+    expect(counter.steps, name).toBeLessThanOrEqual(UNCONFIRMED.test(name) ? 1_050_000 : MAX_EVENTS);
+    if (message === null) {
+      expect(name).toMatch(MAY_OPEN);
       before = await page.ask('digest');
       continue;
     }
-    expect([name, sentence]).toEqual([
-      name,
-      expect.stringMatching(/^(Line \d+|The file|[^:]{1,60}: )[^]*([Ee]xpected|ends too soon)[^]*\.$/),
-    ]);
-    expect([name, sentence.length < 600]).toEqual([name, true]);
-    if (++refused % 20 === 0) expect([name, await page.ask('digest')]).toEqual([name, before]);
+    refused++;
+    expect(message, name).toMatch(/^(Line \d+|The file|[^:]{1,60}: )[^]*([Ee]xpected|ends too soon)[^]*\.$/);
+    expect(message.length, name).toBeLessThan(600);
+    expect(await page.ask('digest'), name).toEqual(before);
   }
-  stepped.mockRestore();
-  return { refused, opened };
+  return refused;
 }
 
-describe('hostile files', () => {
-  it('are refused in one bounded sentence, after bounded work, and the open run is as it was', async () => {
-    const page = await Page.open();
-    await page.ask('play', { speed: 1 });
-    await page.pass(500);
-    await page.ask('seek', { event: 60 });
-    await page.ask('input', { input: { kind: 'crash', node: 1 } });
-    await page.ask('step', { unit: 'message', direction: 1 });
-    await page.ask('about', { title: 'A run', author: 'Ada', notes: 'First.\nThen.' });
-    await page.ask('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 40, title: 'Here', text: 'Look.' } });
-    const { text } = await page.ask('save');
-    const { refused, opened } = await feed(page, text);
-    expect(refused).toBeGreaterThan(900);
-    // What was changed in them are words, or the order of lines that may stand in any; and branches short enough to be executed.
-    expect(
-      opened.filter(
-        (name) =>
-          !/^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/.test(
-            name,
-          ),
-      ),
-    ).toEqual([]);
+describe('hostile files are refused in one short sentence, after bounded work, and leave the open run unchanged', () => {
+  it('malformed files', async () => {
+    expect(await openAll(malformedFiles)).toBeGreaterThan(900);
+  });
+
+  it('huge files and endless runs', { tags: ['soak'] }, async () => {
+    expect(await openAll(expensiveFiles)).toBeGreaterThan(15);
   });
 });

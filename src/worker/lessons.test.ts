@@ -27,9 +27,11 @@ async function take(lesson: Lesson, paced: boolean): Promise<void> {
   }
 }
 
-describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson) => {
-  it('is the same run whether one goes on at its pace or comes back to a stop', () => take(lesson, true), 60_000);
-  it('is the same run when the way is skipped', () => take(lesson, false), 60_000);
+describe.each(LESSONS.map((l, i) => [l.title, l, i] as const))('%s', (_title, lesson, index) => {
+  it('is the same run whether one goes on at its pace or comes back to a stop', { tags: [index % 4 === 0 ? 'slow' : 'soak'] }, () =>
+    take(lesson, true),
+  );
+  it('is the same run when the way is skipped', () => take(lesson, false));
 
   it.each(lastStops(lesson))('is a file below 10 kB, which opens as the same run, at stop %i', async (last) => {
     const page = await Page.open();

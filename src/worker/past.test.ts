@@ -35,7 +35,7 @@ function counting(): { events: number } {
 }
 
 describe('a long run', () => {
-  it('opens in a moment: the same run with the same past, branches and marks', async () => {
+  it('opens in a moment: the same run with the same past, branches and marks', { tags: ['slow'] }, async () => {
     const page = await longRun();
     await page.ask('seek', { event: KEEP_EVERY + 100 });
     await page.ask('input', { input: { kind: 'crash', node: 1 } });
@@ -69,7 +69,7 @@ describe('a long run', () => {
     expect(await again.ask('open-trace', { name: 'x', text })).toEqual({ note: null });
   });
 
-  it('is executed from its beginning where the moments are gone, of another run, or wrong', async () => {
+  it('is executed from its beginning where the moments are gone, of another run, or wrong', { tags: ['soak'] }, async () => {
     const page = await longRun();
     const digest = await page.ask('digest');
     page.kill();
@@ -90,7 +90,7 @@ describe('a long run', () => {
     }
   });
 
-  it('is found whole after a kill while a moment is being written', async () => {
+  it('is found whole after a kill while a moment is being written', { tags: ['slow'] }, async () => {
     const page = await Page.open();
     await page.ask('open-config', { title: 'Long', config: config({ thinkMicros: 2_000 }) });
     const { moments } = page.device.latest;
@@ -106,7 +106,7 @@ describe('a long run', () => {
     expect(writes).toBeGreaterThan(1);
   });
 
-  it('keeps few moments however long it is, evenly, among them the latest', async () => {
+  it('keeps few moments however long it is, evenly, among them the latest', { tags: ['soak'] }, async () => {
     const table = makeMemoryMoments();
     const past = new Past(table, true, 4);
     past.begin('a run');

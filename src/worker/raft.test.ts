@@ -52,7 +52,7 @@ function played({ header, journal, events }: Course, see: (t: Timeline) => void 
 const RANDOM = Array.from({ length: 25 }, (_, i) => runSeed(i + 1, { ...SEARCH_DEFAULTS, protocol: 'raft' }));
 
 describe('random runs of Raft', () => {
-  it('are told and drawn in the words of Raft, by its rules', () => {
+  it('are told and drawn in the words of Raft, by its rules', { tags: ['slow'] }, () => {
     const foreign = new Set<string>();
     const rules = new Set<string>();
     for (const run of RANDOM)
@@ -164,7 +164,7 @@ describe('one story on both protocols', () => {
     expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
   });
 
-  it('tells random stories of Raft on Multi-Paxos, where every check holds', () => {
+  it('tells random stories of Raft on Multi-Paxos, where every check holds', { tags: ['slow'] }, () => {
     for (const run of RANDOM.slice(0, 6)) {
       const { retold, sides } = compared(run, 'multi-paxos');
       expect([retold.ends, sides[1].timeline.violation]).toEqual([null, null]);

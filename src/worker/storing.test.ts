@@ -1,6 +1,7 @@
 // What is stored is what happened: the barrier, resuming after a kill at any moment, power failure, a store that fails, another tab.
 import { describe, expect, it } from 'vitest';
 import { makeStream, below } from '../base/prng.ts';
+import { seedRanges } from '../base/tier-testing.ts';
 import type { Durable } from '../storage/durable.ts';
 import { failure } from '../storage/failure.ts';
 import { config, Device, Page, SEEN_MILLIS } from './testing.ts';
@@ -87,42 +88,47 @@ describe('resuming', () => {
     expect(again.frame.playing).toBe(false);
   });
 
-  it('after a kill at any commit, twice in a row, everything acknowledged is there and every disk equals its rows', async () => {
-    const random = makeStream(1, 'kills');
-    for (let round = 0; round < 12; round++) {
-      const device = new Device();
-      device.wrap = hangsAfter(5 + below(random, 120));
-      const page = await Page.open(device, loaded);
-      void page.ask('play', { speed: 1 + below(random, 4) * 20 });
-      const act = below(random, 3);
-      await page.pass(100 + below(random, 400));
-      if (act > 0) void page.ask('input', { input: { kind: 'crash', node: 1 + below(random, 5) } });
-      if (act > 1) void page.ask('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(round) } } });
-      await page.pass(1500);
-      const seen = acknowledged(page);
-      const { tipEvent } = page.run;
-      page.kill();
+  for (const { seeds, label, tags } of seedRanges({ quick: 1, slow: 2, soak: 12 }))
+    it(
+      `after a kill at any commit, twice in a row, everything acknowledged is there and every disk equals its rows: ${label}`,
+      { tags },
+      async () => {
+        for (const seed of seeds) {
+          const random = makeStream(seed, 'kills');
+          const device = new Device();
+          device.wrap = hangsAfter(5 + below(random, 120));
+          const page = await Page.open(device, loaded);
+          void page.ask('play', { speed: 1 + below(random, 4) * 20 });
+          const act = below(random, 3);
+          await page.pass(100 + below(random, 400));
+          if (act > 0) void page.ask('input', { input: { kind: 'crash', node: 1 + below(random, 5) } });
+          if (act > 1) void page.ask('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
+          await page.pass(1500);
+          const seen = acknowledged(page);
+          const { tipEvent } = page.run;
+          page.kill();
 
-      device.wrap = hangsAfter(below(random, 4));
-      const second = await Page.open(device, loaded);
-      expect(acknowledged(second)).toBeGreaterThanOrEqual(0);
-      void second.ask('play', { speed: 5 });
-      await second.pass(300);
-      second.kill();
+          device.wrap = hangsAfter(below(random, 4));
+          const second = await Page.open(device, loaded);
+          expect(acknowledged(second)).toBeGreaterThanOrEqual(0);
+          void second.ask('play', { speed: 5 });
+          await second.pass(300);
+          second.kill();
 
-      device.wrap = (d) => d;
-      const third = await Page.open(device, loaded);
-      expect((await third.ask('digest')).disksMatchStore).toBe(true);
-      expect(third.notices).toEqual([]);
-      // What had been told comes again on the way on: the same events, whatever was lost of memory.
-      await third.ask('play', { speed: 50 });
-      for (let i = 0; i < 100 && (third.run.tipEvent < tipEvent || acknowledged(third) < seen); i++) await third.pass(50);
-      await third.ask('pause');
-      expect(third.run.tipEvent).toBeGreaterThanOrEqual(tipEvent);
-      expect(acknowledged(third)).toBeGreaterThanOrEqual(seen);
-      expect((await third.ask('digest')).disksMatchStore).toBe(true);
-    }
-  });
+          device.wrap = (d) => d;
+          const third = await Page.open(device, loaded);
+          expect((await third.ask('digest')).disksMatchStore).toBe(true);
+          expect(third.notices).toEqual([]);
+          // What had been told comes again on the way on: the same events, whatever was lost of memory.
+          await third.ask('play', { speed: 50 });
+          for (let i = 0; i < 100 && (third.run.tipEvent < tipEvent || acknowledged(third) < seen); i++) await third.pass(50);
+          await third.ask('pause');
+          expect(third.run.tipEvent).toBeGreaterThanOrEqual(tipEvent);
+          expect(acknowledged(third)).toBeGreaterThanOrEqual(seen);
+          expect((await third.ask('digest')).disksMatchStore).toBe(true);
+        }
+      },
+    );
 
   it('an input that was safe and had not taken effect takes effect', async () => {
     const device = new Device();
@@ -324,7 +330,7 @@ describe('another tab', () => {
 });
 
 describe('disks', () => {
-  it('crashes, torn tails, lost and damaged disks and forks are stored as they are', async () => {
+  it('crashes, torn tails, lost and damaged disks and forks are stored as they are', { tags: ['slow'] }, async () => {
     const random = makeStream(4, 'faults');
     const page = await Page.open(new Device(), loaded);
     await page.ask('input', { input: { kind: 'set', field: 'syncMicros', value: 30_000 } });

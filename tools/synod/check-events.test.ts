@@ -1,6 +1,7 @@
 // The engine held against a checker that knows nothing of it: clean runs of random worlds and of the ready worlds pass, and each broken rule that
 // shows in the lines is refused for its own reason. The seeds of broken worlds are such as the search finds something in.
 import { describe, expect, it } from 'vitest';
+import { seedRanges } from '../../src/base/tier-testing.ts';
 import type { DiskRecord } from '../../src/paxos/records.ts';
 import { SWITCH_NAMES, type SwitchName } from '../../src/paxos/switches.ts';
 import { openScenario } from '../../src/scenario/open-scenario.ts';
@@ -14,13 +15,9 @@ import { checkEvents, RULES, type CheckedEvents } from './check-events.ts';
 const judge = (course: Course): CheckedEvents => checkEvents(written(new EventLines(course.header), execute(course)));
 
 describe('clean runs', () => {
-  for (const { first, last, tags } of [
-    { first: 1, last: 2, tags: [] },
-    { first: 3, last: 6, tags: ['slow'] },
-    { first: 7, last: 40, tags: ['soak'] },
-  ])
-    it(`of random worlds with random faults pass every rule: seeds ${first} to ${last}`, { tags }, () => {
-      for (let seed = first; seed <= last; seed++) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
+  for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 6, soak: 40 }))
+    it(`of random worlds with random faults pass every rule: ${label}`, { tags }, () => {
+      for (const seed of seeds) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
     });
 
   it('of the ready worlds pass, but for those that break a rule on purpose', { tags: ['slow'] }, () => {

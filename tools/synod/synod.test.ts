@@ -56,7 +56,7 @@ describe('npm run synod', () => {
     expect((await runCli(['show', at('a.synod'), '--events'])).out.length).toBeGreaterThan(2 * summary.out.length);
   });
 
-  it('opens traces of every version that there has been', async () => {
+  it('opens traces of every version that there has been', { tags: ['slow'] }, async () => {
     const fixtures = readdirSync('src/trace/testdata').flatMap((f) => (f.endsWith('.synod') ? [`src/trace/testdata/${f}`] : []));
     expect(fixtures.length).toBeGreaterThan(0);
     for (const f of fixtures) {
@@ -195,7 +195,7 @@ describe('npm run synod', () => {
 describe('as a process', () => {
   const { synod } = useCommandLine();
 
-  it('reads standard input and writes standard output', () => {
+  it('reads standard input and writes standard output', { tags: ['slow'] }, () => {
     const text = readFileSync(at('a.synod'), 'utf8');
     expect(synod(['show', '-'], text)).toMatchObject({ code: 0, out: expect.stringContaining('The leader dies') });
     const run = synod(['run', '-', '--out', '-'], 'title From a pipe\ncluster 3\nrun 300ms\n');

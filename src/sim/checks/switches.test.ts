@@ -4,57 +4,16 @@ import { SWITCH_NAMES, type SwitchName } from '../../paxos/switches.ts';
 import { DEFAULT_CONFIG } from '../config.ts';
 import type { EventRecord } from '../events.ts';
 import type { Input } from '../inputs.ts';
+import { PAXOS_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
 import { makeWorld } from '../world.ts';
 import { CHECK_TITLES, Checks } from './checks.ts';
 
-/** Switch → the invariants that must be able to catch it. (promise-before-sync and amnesia come to I1 as well, in one of some hundreds or thousands of seeds.) */
-const CAUGHT_BY: Readonly<Record<SwitchName, readonly string[]>> = {
-  'promise-before-sync': ['I3', 'I4'],
-  'vote-before-sync': ['I3', 'I4', 'I1', 'I9'],
-  'own-value': ['I5', 'I1'],
-  'skip-phase-1': ['I5', 'I1'],
-  'small-quorum': ['I6', 'I1'],
-  'reuse-ballot': ['I2'],
-  'ignore-promise': ['I3'],
-  'reply-early': ['I9'],
-  'checkpoint-past-chosen': ['I12'],
-  'truncate-early': ['I4', 'I12'],
-  'forget-sessions': ['I8'],
-  'no-drift-bound': ['I11'],
-  'lease-below-gap': ['I10'],
-  'forget-lease-holders': ['I10'],
-  'follow-old-leader': ['I11'],
-  'read-without-quorum': ['I10'],
-  'two-memberships': ['I13'],
-  'apply-past-gap': ['I6', 'I7'],
-  'no-dedup': ['I8'],
-  amnesia: ['I3', 'I4'],
-  'believe-commit-index': ['I6', 'I7'],
-};
-
-/** Seeds that are enough to catch it. */
-const SEEDS = 600;
-
-function firstSeed(name: SwitchName, only: readonly string[] | undefined): number {
-  const options = { ...SEARCH_DEFAULTS, switches: [name], ...(only ? { only } : {}) };
-  for (let seed = 1; seed <= SEEDS; seed++) if (runSeed(seed, options).violation !== null) return seed;
-  return Infinity;
-}
-
 describe('every switch is caught', () => {
   for (const name of SWITCH_NAMES)
-    it(`${name}: by ${CAUGHT_BY[name].join(', ')}, each by itself`, () => {
-      for (const id of CAUGHT_BY[name]) expect(firstSeed(name, [id]), `${name} by ${id}`).toBeLessThanOrEqual(SEEDS);
+    it.each(Object.entries(PAXOS_SEEDS[name].byInvariant))(`${name}: by %s alone, in seed %i`, (id, seed) => {
+      expect(runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
     });
-
-  // Two that random search finds seldom once the check that speaks first is silent: known seeds.
-  it('checkpoint-past-chosen by I7, two-memberships by I1, from known seeds', () => {
-    const found = (seed: number, name: SwitchName, id: string) =>
-      runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name], only: [id] }).violation?.invariant;
-    expect(found(263, 'checkpoint-past-chosen', 'I7')).toBe('I7');
-    expect(found(4640, 'two-memberships', 'I1')).toBe('I1');
-  });
 
   it('no-drift-bound by I10: a client is told of a write, and then, under a lease that is over, of the state before', () => {
     const found = Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, ['no-drift-bound'])).filter((id) => id === 'I10');
@@ -64,7 +23,7 @@ describe('every switch is caught', () => {
 
   it('the first to speak says which nodes, and two facts in whole sentences', () => {
     for (const name of SWITCH_NAMES) {
-      const seed = firstSeed(name, undefined);
+      const seed = PAXOS_SEEDS[name].any[0];
       const v = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] }).violation!;
       expect(Object.keys(CHECK_TITLES)).toContain(v.invariant);
       expect(v.nodes.length).toBeGreaterThan(0);

@@ -23,7 +23,7 @@ describe('coverage marks', () => {
     expect(counts()['A5: a leader steps down']).toBeUndefined();
   });
 
-  it('200 seeds come to nearly all corners, every mark that is counted being a known one', () => {
+  it('200 seeds come to nearly all corners, every mark that is counted being a known one', { tags: ['slow'] }, () => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed++) {
       const outcome = runSeed(seed);

@@ -1,38 +1,24 @@
 // Random worlds with random faults, all rules on: nothing may be found, and in the calm at the end every request is answered. Then the same
 // search with a rule off: it must find something, which replays to the event and can be made smaller.
 import { describe, expect, it } from 'vitest';
+import { seedRanges } from '../../base/tier-testing.ts';
 import { checkConfig } from '../config.ts';
 import { replayRun, runSeed, SEARCH_DEFAULTS, type Outcome } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 
-const BLOCKS = 12;
-const SEEDS_PER_BLOCK = 50;
-let seedsRun = 0;
-
 const summary = (o: Outcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 
 describe('all rules on', () => {
-  for (let block = 0; block < BLOCKS; block++) {
-    const first = 1 + block * SEEDS_PER_BLOCK;
-    it(`seeds ${first} to ${first + SEEDS_PER_BLOCK - 1}: every invariant holds, every request is answered, the replicas become one`, () => {
-      for (let seed = first; seed < first + SEEDS_PER_BLOCK; seed++) {
-        const outcome = runSeed(seed);
-        expect(summary(outcome)).toEqual({ seed, kind: 'held', why: '', violation: null });
-        seedsRun++;
-      }
+  for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 150, soak: 600 }))
+    it(`${label}: every invariant holds, every request is answered, the replicas converge`, { tags }, () => {
+      for (const seed of seeds) expect(summary(runSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
     });
-  }
-
-  it('that was at least 500 seeds', () => {
-    expect(seedsRun).toBe(BLOCKS * SEEDS_PER_BLOCK);
-    expect(seedsRun).toBeGreaterThanOrEqual(500);
-  });
 
   it('[M6] a leader that was removed while it still learns makes room for a member', () => {
     expect(runSeed(25_692)).toMatchObject({ kind: 'held', why: '' });
   });
 
-  it('they are worth running: every invariant is tried, faults abound, much is chosen', () => {
+  it('they are worth running: every invariant is tried, faults abound, much is chosen', { tags: ['slow'] }, () => {
     const outcomes = Array.from({ length: 60 }, (_, i) => runSeed(i + 1));
     const total = (of: (o: Outcome) => number): number => outcomes.reduce((n, o) => n + of(o), 0);
     for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])

@@ -56,29 +56,35 @@ describe('event lines', () => {
     expect(header).toContain('"members":["n1"');
   });
 
-  it('have rising numbers, time that does not go back, causes that lie before, and the fields of their kind', () => {
+  it('have rising numbers, time that does not go back, causes that lie before, and the fields of their kind', { tags: ['slow'] }, () => {
     const kinds = new Set<string>();
     for (let seed = 1; seed <= 20; seed++) {
       const [, ...lines] = linesOf(seed);
-      lines.forEach((line, i) => {
-        expect(line.event).toBe(i + 1);
-        expect(line.at).toBeGreaterThanOrEqual(lines[i - 1]?.at ?? 0);
-        if (line.cause !== null) expect(line.cause).toBeLessThan(line.event);
-        expect(Object.keys(line)).toEqual(expect.arrayContaining([...FIELDS[line.kind]!]));
-        kinds.add(line.kind);
-      });
+      const malformed = lines.filter(
+        (line, i) =>
+          !(
+            line.event === i + 1 &&
+            line.at >= (lines[i - 1]?.at ?? 0) &&
+            (line.cause === null || line.cause < line.event) &&
+            FIELDS[line.kind]!.every((field) => field in line)
+          ),
+      );
+      expect(malformed.slice(0, 3), `seed ${seed}`).toEqual([]);
+      for (const { kind } of lines) kinds.add(kind);
     }
     expect([...kinds].sort()).toEqual(Object.keys(FIELDS).sort());
   });
 
-  it('a message is sent before it comes, and ends at most once', () => {
+  it('a message is sent before it comes, and ends at most once', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const open = new Set<number>();
+      const notInFlight: number[] = [];
       for (const { kind, id, copy } of linesOf(seed)) {
         if (kind === 'send') open.add(id!);
         if (kind === 'duplicate') open.add(copy!);
-        if (kind === 'deliver' || kind === 'drop') expect([seed, copy ?? id, open.delete(copy ?? id!)]).toEqual([seed, copy ?? id, true]);
+        if ((kind === 'deliver' || kind === 'drop') && !open.delete(copy ?? id!)) notInFlight.push(copy ?? id!);
       }
+      expect(notInFlight, `seed ${seed}`).toEqual([]);
     }
   });
 });

@@ -11,7 +11,9 @@ import { traces } from './today.ts';
 
 const FROZEN = FROZEN_VERSIONS.at(-1)!;
 const FOLDER = new URL(`../../../tools/released/engine-${FROZEN}/`, import.meta.url);
-const names = readdirSync(FOLDER).filter((_, i) => i % 22 === 0);
+const names = readdirSync(FOLDER)
+  .filter((name) => name.endsWith('.synod'))
+  .filter((_, i) => i % 22 === 0);
 const released = (name: string): Source => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') });
 
 function drained<T>(work: Work<T>): T {

@@ -1,0 +1,22 @@
+// Splits a seeded test across the test tiers (docs/DEVELOPMENT.md), so that every tier runs the same assertions on different seeds.
+
+export interface SeedRange {
+  readonly seeds: readonly number[];
+  /** For the test's title: `seeds 1 to 30`. */
+  readonly label: string;
+  /** Vitest's tags for the tier. */
+  readonly tags: string[];
+}
+
+/** Each value is the last seed of its tier. A tier starts after the last seed of the previous tier; the first seed is 1. */
+export function seedRanges(lastSeeds: { readonly quick: number; readonly slow?: number; readonly soak?: number }): SeedRange[] {
+  const ranges: SeedRange[] = [];
+  for (const tier of ['quick', 'slow', 'soak'] as const) {
+    const first = (ranges.at(-1)?.seeds.at(-1) ?? 0) + 1;
+    const last = lastSeeds[tier];
+    if (last === undefined) continue;
+    const seeds = Array.from({ length: last - first + 1 }, (_, i) => first + i);
+    ranges.push({ seeds, label: `seeds ${first} to ${last}`, tags: tier === 'quick' ? [] : [tier] });
+  }
+  return ranges;
+}
