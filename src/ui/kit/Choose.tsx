@@ -54,7 +54,7 @@ export function Switch({ label, checked, onChange, sentence, note, disabled }: S
       <div className="kit-switch-row">
         <label id={`${id}-label`} htmlFor={id} className="kit-choose-label">
           {label}
-          {note !== undefined && <span className="kit-slider-note">{note}</span>}
+          {note !== undefined && <span className="kit-control-note">{note}</span>}
         </label>
         <RadixSwitch.Root
           id={id}

@@ -32,7 +32,7 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
     <div className="kit-field">
       <label htmlFor={id} className="kit-choose-label">
         {label}
-        {note !== undefined && <span className="kit-slider-note">{note}</span>}
+        {note !== undefined && <span className="kit-control-note">{note}</span>}
       </label>
       <div className="kit-field-box">
         <input

@@ -61,7 +61,7 @@ export function ChooseHead({
   return (
     <div id={id} className={bare ? 'unseen' : 'kit-choose-label'}>
       {label}
-      {note !== undefined && <span className="kit-slider-note">{note}</span>}
+      {note !== undefined && <span className="kit-control-note">{note}</span>}
     </div>
   );
 }

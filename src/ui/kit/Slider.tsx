@@ -50,7 +50,7 @@ export function Slider(props: SliderProps) {
         <span id={id} className="kit-slider-label">
           {label}
         </span>
-        {note !== undefined && <span className="kit-slider-note">{note}</span>}
+        {note !== undefined && <span className="kit-control-note">{note}</span>}
         <span className="kit-slider-space" />
         {defaultValue !== undefined && (
           <IconButton

@@ -1,11 +1,13 @@
 // How fast virtual time runs: 1/100 to 100 times, by factors, so that the middle is real time.
-import { Slider as Radix } from 'radix-ui';
+import { lazy } from 'react';
 import { MAX_SPEED, MIN_SPEED, setSpeed } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { NoticeBoundary } from '../kit/Boundaries.tsx';
 import { Menu } from '../kit/Menu.tsx';
-import { Tooltip } from '../kit/Tooltip.tsx';
 import { formatSpeed } from '../kit/format.ts';
-import '../kit/slider.css';
+
+// The slider library is large, so the page is drawn before it loads.
+const SpeedTrack = lazy(async () => ({ default: (await import('./SpeedTrack.tsx')).SpeedTrack }));
 
 /** Speeds that a person would name; the slider and the keys [ and ] hold to them. */
 export const SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
@@ -38,25 +40,15 @@ export function SpeedSlider() {
       <span className="speed-label" id="speed-label">
         speed
       </span>
-      <Tooltip text={`${trueSpeed === null ? describeSpeed(speed) : sayReached(trueSpeed, speed)} Keys [ and ].`}>
-        <Radix.Root
-          className="kit-slider-root speed-slider"
-          min={0}
-          max={SPEEDS.length - 1}
-          step={1}
-          value={[nearestSpeed(speed)]}
-          onValueChange={([at]) => void setSpeed(SPEEDS[at!]!)}
-        >
-          <Radix.Track className="kit-slider-track">
-            <Radix.Range className="kit-slider-range" />
-          </Radix.Track>
-          <Radix.Thumb
-            className="kit-slider-thumb"
-            aria-labelledby="speed-label"
-            aria-valuetext={`${formatSpeed(speed)}. ${describeSpeed(speed)}`}
-          />
-        </Radix.Root>
-      </Tooltip>
+      <NoticeBoundary loading={<span className="speed-slider" />}>
+        <SpeedTrack
+          index={nearestSpeed(speed)}
+          maxIndex={SPEEDS.length - 1}
+          valueText={`${formatSpeed(speed)}. ${describeSpeed(speed)}`}
+          tooltip={`${trueSpeed === null ? describeSpeed(speed) : sayReached(trueSpeed, speed)} Keys [ and ].`}
+          onChange={(index) => void setSpeed(SPEEDS[index]!)}
+        />
+      </NoticeBoundary>
       <span className="speed-value mono" data-short={trueSpeed !== null || undefined}>
         {formatSpeed(trueSpeed ?? speed)}
       </span>
