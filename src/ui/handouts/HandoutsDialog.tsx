@@ -17,7 +17,7 @@ const ALL = 'all';
 export function HandoutsDialog() {
   const open = useChoices((c) => c.lesson);
   const [id, setId] = useState<Handout['id']>('worksheet');
-  const [chosen, setChosen] = useState(open === '' ? ALL : open);
+  const [chosen, setChosen] = useState(LESSONS.some((l) => l.id === open) ? open : ALL);
   const [stops, setStops] = useState<number | null>(null);
   const [error, setError] = useState('');
   const stop = useStopOnClose();
