@@ -31,7 +31,7 @@ export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
     // The reply comes after the engine has stored all earlier requests.
     await engine.request('digest').catch(() => null);
-    const [exported, synced] = await Promise.all([askRunStorage({ type: 'export', run: null }), content.sync()]);
+    const [exported, synced] = await Promise.all([askRunStorage({ type: 'export', run: null }), content.load()]);
     const runs = 'error' in exported ? [] : exported.records;
     const items = [...content.items].filter(([key, value]) => isValidItem(key, value));
     const file = writeBackup({ runs, items, preferences: sharedPreferences(useChoices.getState()) });

@@ -30,11 +30,11 @@ export async function startContent(): Promise<void> {
   });
   window.addEventListener('storage', ({ key }) => {
     if (key === CHOICES_KEY) showPreferences();
-    else if (key === LEGACY_LESSONS_KEY) void content.load();
     else if (key?.startsWith('synod.') === true) void content.sync();
   });
   // A suspended page misses storage events, and a full localStorage causes none.
-  for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void content.sync());
+  // Work done in a tab of an earlier release is imported only here: that tab saves as the user types, and each save would become a copy.
+  for (const type of ['focus', 'pageshow']) window.addEventListener(type, () => void content.load());
   window.addEventListener('beforeunload', (event) => {
     if (content.hasUnsavedEdits) event.preventDefault();
   });

@@ -41,21 +41,32 @@ export const openRun = (run: KeptRun): Promise<boolean> => withRun(run, async ()
 export const renameRun = (run: KeptRun, title: string): Promise<null> =>
   withRun(run, () => attempt('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
 
-/** Deletes a run, which frees its space at once. The notice holds a copy for undo. */
+/** Deletes a run, which frees its space at once. The notice holds a copy for undo. If no copy can be made, the user must confirm again. */
 export const removeRun = (run: KeptRun): Promise<void> =>
   withRun(run, async () => {
     const copy = await askRunStorage({ type: 'export', run: run.id });
-    const removed = await attempt('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
-    if (removed === null) return;
-    const records = 'error' in copy ? [] : copy.records;
+    const problem = 'error' in copy ? copy.error : copy.problems[0];
+    if (problem === undefined) return deleteRun(run, 'error' in copy ? [] : copy.records);
     showNotice({
       id: `deleted:${run.id}`,
-      tone: 'info',
-      title: 'The run was deleted',
-      text: `“${run.title || 'Untitled run'}”${records.length === 0 ? ' could not be read, so this cannot be undone' : ''}.`,
-      action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
+      tone: 'error',
+      title: 'The run was not deleted',
+      text: `Synod could not make a copy, so deleting the run could not be undone. ${problem}`,
+      action: { label: 'Delete without undo', run: () => void withRun(run, () => deleteRun(run, [])) },
     });
   });
+
+async function deleteRun(run: KeptRun, records: readonly unknown[]): Promise<void> {
+  const removed = await attempt('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
+  if (removed === null) return;
+  showNotice({
+    id: `deleted:${run.id}`,
+    tone: 'info',
+    title: 'The run was deleted',
+    text: `“${run.title || 'Untitled run'}”.`,
+    action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
+  });
+}
 
 async function undoRemoval(run: KeptRun, records: readonly unknown[]): Promise<void> {
   const reply = await askRunStorage({ type: 'import', records });

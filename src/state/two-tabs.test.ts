@@ -5,14 +5,15 @@ import { WORLDS } from '../scenario/worlds.ts';
 import { openLibrary } from '../storage/browser.ts';
 import { answerRescue } from '../worker/rescue-requests.ts';
 import { makeRouter } from '../worker/router.ts';
-import type { RunFrame, StartFrom } from '../worker/protocol.ts';
+import type { KeptRun, RunFrame, StartFrom } from '../worker/protocol.ts';
 import type { ToRescue } from '../worker/rescue-protocol.ts';
 import type { EngineListener, WorkerLike } from './engine.ts';
 import { resetProfile } from './storage-testing.ts';
 
 const downloads: Blob[] = [];
 vi.doMock('./download.ts', () => ({ download: vi.fn(), downloadFile: (_: string, file: Blob) => downloads.push(file) }));
-vi.doMock('./run-storage.ts', () => ({ askRunStorage: (request: ToRescue) => answerRescue({ ...request, home: '/' }) }));
+const askRunStorage = vi.fn((request: ToRescue) => answerRescue({ ...request, home: '/' }));
+vi.doMock('./run-storage.ts', () => ({ askRunStorage }));
 
 const CALM = WORLDS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
@@ -257,7 +258,30 @@ it('restores a bookmark typed just before closing, but never over a newer text',
   expect((await reload(second, () => Object.assign(localStorage, drafts))).run().bookmarks[0]!.text).toBe('newer');
 });
 
+it('asks again before deleting a run that cannot be copied for undo', async () => {
+  const tab = await openTab();
+  await tab.engine.request('open-scenario', WORLD);
+  const listRuns = (): Promise<readonly KeptRun[]> => tab.engine.request('runs');
+  askRunStorage.mockResolvedValueOnce({ error: 'The worker could not be loaded.' });
+  await tab.removeRun((await listRuns()).find(({ id }) => id !== tab.run().id)!);
+  expect(await listRuns()).toHaveLength(2);
+  tab.notice().action!.run();
+  await expect.poll(listRuns).toHaveLength(1);
+});
+
 describe('own lessons', () => {
+  it('get one copy, not one per save, from a tab that still runs the earlier release', async () => {
+    const tab = await openTab();
+    for (const text of ['# A', '# A b', '# A b c']) {
+      localStorage.setItem('synod.lessons', JSON.stringify({ state: { lessons: [{ id: 'own-1', name: 'a', text }] } }));
+      tab.events.dispatchEvent(Object.assign(new Event('storage'), { key: 'synod.lessons' }));
+      await tab.content.sync();
+    }
+    tab.events.dispatchEvent(new Event('focus'));
+    await tab.content.sync();
+    expect(tab.lessons().map(({ text }) => text)).toEqual(['# A b c']);
+  });
+
   it('have no limit on their number', async () => {
     const tab = await openTab();
     for (let i = 0; i < 51; i++) tab.addOwnLesson({ name: `l${i}`, text: `# ${i}` });
