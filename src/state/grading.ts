@@ -1,6 +1,9 @@
 // Hand-ins of a class on the page: read, graded by a worker of their own, and opened one by one. Everything stays in this tab, and goes with it.
 import { create } from 'zustand';
+import { fingerprint } from '../base/fingerprint.ts';
+import { bookmarkOf } from '../history/about.ts';
 import type { FromGrading, GradedHandIn, JudgedBy, ToGrading } from '../worker/grading-protocol.ts';
+import type { RunFrame } from '../worker/protocol.ts';
 import { seek } from './actions.ts';
 import { readAnswers, type Answers } from './answers.ts';
 import { closeDialog, openDialog } from './choices.ts';
@@ -30,7 +33,7 @@ export interface GradingState {
   readonly part: number;
   readonly error: string;
   /** The one that is open in the page, and the run that it became. */
-  readonly open: { readonly id: number; readonly run: string; readonly acts: number } | null;
+  readonly open: { readonly id: number; readonly run: string; readonly contents: string } | null;
 }
 
 const NOTHING: GradingState = {
@@ -181,6 +184,10 @@ function fail(error: string): void {
   useGrading.setState({ stage: 'failed', error });
 }
 
+/** Changes when the user acts in the run, renames it or a branch, or edits its notes or bookmarks. */
+const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunFrame): string =>
+  fingerprint([acts, title, author, notes, bookmarks.map(bookmarkOf), branches.map(({ id, name }) => [id, name])]);
+
 /** Opens a hand-in at a moment; null: at its end. The one that was looked at before leaves no run behind, unless something was done in it. */
 export async function openHandIn(id: number, event: number | null): Promise<void> {
   const { handIns, open: before } = useGrading.getState();
@@ -192,8 +199,8 @@ export async function openHandIn(id: number, event: number | null): Promise<void
   const { event: tip } = await engine.request('digest');
   await seek(event ?? tip);
   const now = useRunState.getState().run;
-  useGrading.setState({ open: now === null ? null : { id, run: now.id, acts: now.acts } });
+  useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) } });
   closeDialog();
-  if (before !== null && left?.id === before.run && left.acts === before.acts)
+  if (before !== null && left?.id === before.run && fingerprintContents(left) === before.contents)
     engine.request('remove-run', { run: before.run }).catch(() => undefined);
 }
