@@ -177,7 +177,7 @@ test('assignments: the drawer, one that is made, its sheet, and hand-ins', async
     ['Ben.pdf', '%PDF-1.7'],
     ['Ada.json', writeAnswers({ author: 'Ada', lesson: 'Leading', answers: [{ question: 'What is counted?', options, chosen: 1 }] })],
   ]);
-  await expect(dialog.getByText('1 of 2 reached every goal. 1 file cannot be graded.')).toBeVisible();
+  await expect(dialog.getByText('3 hand-ins: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
   await noViolations(lab, '.kit-dialog');
   await dialog.getByRole('radio', { name: /Answers in lessons/ }).click();
   await noViolations(lab, '.kit-dialog');

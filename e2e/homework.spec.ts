@@ -163,7 +163,7 @@ test('an assignment is made, solved by three students, and graded from a ZIP', a
 
   await dropFiles(page, [['CS-Mend the gap-4711.zip', zip]]);
   const table = page.getByRole('dialog', { name: 'Grade hand-ins' });
-  await expect(table.getByText('2 of 3 reached every goal.')).toBeVisible();
+  await expect(table.getByText('2 reached every goal, 1 did not')).toBeVisible();
   const row = (name: string): Locator => table.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
   await expect(row('Ben Müller').locator('[data-reached=false]')).toHaveCount(1);
   await expect(row('Cem Kaya')).toContainText('Same run as Ada Lovelace');

@@ -20,7 +20,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
   const runs = lab.drawer('My runs');
   const run = (title: string) => runs.getByRole('listitem').filter({ hasText: title });
   await expect(run('Homework')).toContainText('Open now');
-  await expect(run('A calm cluster')).toContainText('You did something in it');
+  await expect(run('A calm cluster')).toContainText('Modified, kept');
 
   await test.step('renamed while another is open, and opened', async () => {
     await run('A calm cluster').getByRole('button', { name: 'Rename “A calm cluster”' }).click();
@@ -49,7 +49,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
     await run('Homework')
       .getByRole('button', { name: /^Delete/ })
       .click();
-    await page.getByRole('dialog', { name: 'Delete “Homework”?' }).getByRole('button', { name: 'Delete it', exact: true }).click();
+    await page.getByRole('dialog', { name: 'Delete “Homework”?' }).getByRole('button', { name: 'Delete', exact: true }).click();
     await expect(run('Homework')).toHaveCount(0);
     await expect(run('Lecture 5')).toHaveCount(1);
     await lab.notice('The run was deleted').getByRole('button', { name: 'Undo' }).click();

@@ -39,7 +39,7 @@ test('a lesson and notes survive dropped files and a closed tab, and move to ano
   await elsewhere.openPaused();
   await dropFiles(elsewhere.page, [['backup.json', backup]]);
   await expect(elsewhere.notice('The backup was restored')).toContainText('Added 1 run and 1 lesson');
-  await (await elsewhere.openDrawer('My runs')).getByRole('button', { name: 'You did something in it' }).click();
+  await (await elsewhere.openDrawer('My runs')).getByRole('button', { name: 'Modified, kept' }).click();
   await expect.poll(async () => (await elsewhere.run()).notes).toBe('Exam');
   expect(await elsewhere.digest()).toEqual(await lab.digest());
   await elsewhere.page.close();

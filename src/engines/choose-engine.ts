@@ -98,7 +98,7 @@ export function violatesWithAllRulesOn(run: Pick<Course, 'header' | 'journal'>, 
 
 async function fallBack(parsed: readonly ParsedText[], options: ChoiceOptions, error: string): Promise<Result<EngineChoice>> {
   for (const engine of EARLIER_ENGINES) {
-    const notice = `Running on engine ${engine}, because the text names no engine and does not finish on engine ${ENGINE_VERSION}. ${error}`;
+    const notice = `Running on engine ${engine}, an earlier version of the simulator, because the scenario names no engine and cannot finish on engine ${ENGINE_VERSION}. ${error}`;
     try {
       const choice = await runOnEarlier(engine, parsed, options, notice);
       if (choice.ok) return choice;

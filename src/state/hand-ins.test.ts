@@ -136,6 +136,8 @@ describe('archives', () => {
     ['euc_kr', '김민준', 'b1e8b9cec1d8', false],
     ['utf-8', 'Zoë 李', '5a6fc3ab20e69d8e', false],
     ['cp852', 'Łukasz Nowak', '9d756b61737a204e6f77616b', true],
+    ['cp1250', 'Jiří Dvořák', '4a69f8ed2044766ff8e16b', true],
+    ['cp1251', 'Ольга Петрова', 'ceebfce3e020cfe5f2f0eee2e0', false],
     ['cp857', 'Emre Yıldız', '456d726520598d6c648d7a', true],
     ['big5', '陳大文', 'b3afa46aa4e5', true],
   ])('decodes a name in %s: %s', async (_, name, hex, isInRun) => {

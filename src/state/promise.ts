@@ -55,5 +55,5 @@ export function sayPromise(promised: boolean | null): string {
   if (promised === true) return 'This browser has promised to keep your runs until you delete them.';
   return isSafari()
     ? 'Safari deletes runs when you have not used this site for about a week. Save the ones that you need as files.'
-    : 'This browser may delete runs when the disk is nearly full. Save the ones that you need as files.';
+    : 'The browser may delete any run when the disk is nearly full, so back up the runs that you need.';
 }

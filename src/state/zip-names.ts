@@ -12,6 +12,7 @@ const DOS_CODE_PAGES: Readonly<Record<string, string>> = {
 
 /** Latin letters, at least one of them ASCII, and no accented capital after a lowercase letter. */
 const LATIN_WORD = /^(?=.*[A-Za-z])(?!.*\p{Ll}(?![A-Z])\p{Lu})[A-Za-zÀ-ÖØ-öø-ž]+$/u;
+const CYRILLIC_WORD = /^([А-ЯЁЄЇ]?[а-яёєї]+|[А-ЯЁЄЇ]+)$/u;
 const CHINESE_WORD = /^\p{sc=Han}+$/u;
 
 /** Each encoding, with the form of a plausible word in it. The earlier encoding wins a tie. */
@@ -20,11 +21,13 @@ const ENCODINGS: Readonly<Record<string, RegExp>> = {
   cp852: LATIN_WORD,
   cp857: LATIN_WORD,
   'windows-1252': LATIN_WORD,
-  ibm866: /^([А-ЯЁЄЇ]?[а-яёєї]+|[А-ЯЁЄЇ]+)$/u,
+  'windows-1250': LATIN_WORD,
+  ibm866: CYRILLIC_WORD,
   'euc-kr': /^[가-힣]+$/u,
   shift_jis: /^[\p{sc=Han}ぁ-ヿ]+$/u,
   gbk: CHINESE_WORD,
   big5: CHINESE_WORD,
+  'windows-1251': CYRILLIC_WORD,
 };
 
 /** Returns null if the bytes are not valid in the encoding. */

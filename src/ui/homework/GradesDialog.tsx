@@ -37,7 +37,7 @@ export function GradesDialog() {
     { value: 'table', label: `Students and goals (${rows.length})`, there: rows.length > 0 },
     { value: 'answers', label: `Written answers (${written.length})`, there: written.length > 0 },
     { value: 'lessons', label: `Answers in lessons (${grading.answers.length})`, there: grading.answers.length > 0 },
-    { value: 'files', label: `Other files (${otherFiles.length})`, there: otherFiles.length > 0 },
+    { value: 'files', label: `Ignored files (${otherFiles.length})`, there: otherFiles.length > 0 },
   ];
   const there = views.filter((v) => v.there);
   const view = (there.find((v) => v.value === chosen) ?? there[0])?.value ?? null;
@@ -100,10 +100,11 @@ function About({ assignment, rows }: { readonly assignment: JudgedBy; readonly r
     <div className="grades-about">
       <h3>{assignment.title}</h3>
       <p>
-        {passed} of {rows.length - refused} reached every goal.{refused > 0 && ` ${plural(refused, 'file')} cannot be graded.`}{' '}
+        {plural(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - refused - passed} did not
+        {refused > 0 && `, ${refused} cannot be graded`}.{' '}
         <span className="kit-sentence">
           {file === null
-            ? 'The goals are those that most files carry. Add your own assignment file to be sure of them.'
+            ? 'These goals come from the students’ files. Load your assignment file to verify them.'
             : `Graded against ${file}.`}
         </span>
       </p>

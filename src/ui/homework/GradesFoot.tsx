@@ -30,14 +30,14 @@ export function GradesFoot({ grading, rows, lessons }: GradesFootProps) {
         Clear
       </Button>
       <ChooseHandIns />
-      <FilePicker label="Your assignment file" icon={ClipboardCheck} what="files" onFiles={(files) => void takeAssignment(files)} />
+      <FilePicker label="Load assignment file" icon={ClipboardCheck} what="files" onFiles={(files) => void takeAssignment(files)} />
       {(lessons || (assignment !== null && rows.length > 0)) && (
         <>
           <Button icon={Download} look="primary" disabled={busy} onClick={() => save('1.5')}>
             Save as CSV
           </Button>
           <Button icon={Download} disabled={busy} tooltip="For spreadsheets that write one and a half as 1,5" onClick={() => save('1,5')}>
-            CSV with 1,5
+            CSV, decimal comma
           </Button>
         </>
       )}

@@ -33,8 +33,8 @@ export function GradesTable({ rows, goals, open }: TableProps) {
               </th>
             ))}
             {said.length === 0 && <th scope="col">Result</th>}
-            <th scope="col">Acts</th>
-            <th scope="col">To note</th>
+            <th scope="col">Actions</th>
+            <th scope="col">Notes</th>
           </tr>
         </thead>
         <tbody>

@@ -3,13 +3,13 @@ import { fileNameOf, type RosterEntry } from '../../state/hand-in-roster.ts';
 
 export function OtherFiles({ files }: { readonly files: readonly RosterEntry[] }) {
   return (
-    <div className="grades-table" tabIndex={0} role="group" aria-label="Other files, table">
+    <div className="grades-table" tabIndex={0} role="group" aria-label="Ignored files, table">
       <table>
-        <caption className="unseen">Files that are not graded</caption>
+        <caption className="unseen">Files that do not affect a grade</caption>
         <thead>
           <tr>
             <th scope="col">Student or file</th>
-            <th scope="col">Why it is not graded</th>
+            <th scope="col">Ignored file and reason</th>
           </tr>
         </thead>
         <tbody>

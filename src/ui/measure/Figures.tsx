@@ -62,7 +62,7 @@ export function Figures({ measured, looked, onOpen }: FiguresProps) {
           Save as CSV
         </Button>
         <Button size="sm" icon={Download} onClick={() => download('measured.csv', csvOf(measured, '1,5'), 'text/csv')}>
-          CSV with 1,5
+          CSV, decimal comma
         </Button>
       </div>
       <div className="measure-table" tabIndex={0} role="group" aria-label="Figures, table">

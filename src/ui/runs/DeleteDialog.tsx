@@ -19,12 +19,12 @@ export function DeleteDialog({ run, onDone }: { readonly run: KeptRun; readonly 
       open
       onClose={onDone}
       title={`Delete “${titleOf(run)}”?`}
-      text={`${run.touched ? 'What you did in it is deleted as well. ' : ''}You can undo this right afterwards. To open the run again later, save it as a file.`}
+      text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}The notice that follows offers Undo. To open the run again later, save it as a file.`}
       actions={
         <>
-          <Button onClick={onDone}>Keep it</Button>
+          <Button onClick={onDone}>Cancel</Button>
           <Button look="danger" onClick={remove}>
-            Delete it
+            Delete
           </Button>
           <Button look="primary" onClick={() => void saveFirst()}>
             Save, then delete

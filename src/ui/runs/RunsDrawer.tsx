@@ -41,7 +41,7 @@ export function RunsDrawer() {
           New run
         </Button>
         <Button icon={FolderOpen} keys="open" tooltip="Open a run that was saved as a file" onClick={chooseFile}>
-          From a file
+          Open a run file
         </Button>
       </div>
       <div className="runs-head">
@@ -72,9 +72,7 @@ export function RunsDrawer() {
           <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
         ))}
       </ul>
-      {runs.length > 0 && (
-        <p className="runs-intro">{sayPromise(promised)} Synod removes only older runs of built-in worlds that you did not change.</p>
-      )}
+      {runs.length > 0 && <p className="runs-intro">Synod removes older, unmodified runs of built-in worlds. {sayPromise(promised)}</p>}
       {deleting !== null && <DeleteDialog run={deleting} onDone={() => setDeleting(null)} />}
     </div>
   );

@@ -33,8 +33,8 @@ export function sayLength({ begun, events, at, bytes }: KeptRun): string {
 }
 
 export function describeUse({ touched, custom }: KeptRun): string {
-  if (touched) return 'You did something in it';
-  return custom === true ? 'Kept until you delete it' : 'Only watched so far';
+  if (touched) return 'Modified, kept';
+  return custom === true ? 'Kept until you delete it' : 'Unmodified built-in world';
 }
 
 /** The runs whose titles have all the words. */
