@@ -84,8 +84,7 @@ test('start, a crash, and each selection', async ({ lab, page }) => {
 });
 
 test('a sweep measured', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Measure' });
   await dialog.getByLabel('Measured').fill('500');
@@ -95,8 +94,7 @@ test('a sweep measured', async ({ lab, page }) => {
 });
 
 test('the tree of branches, and two compared', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { event } = await lab.digest();
   await lab.until('acknowledged 5');
   await page.evaluate((to) => window.synod.seek(to), event);
@@ -111,8 +109,7 @@ test('the tree of branches, and two compared', async ({ lab, page }) => {
 });
 
 test('each drawer', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   for (const name of DRAWERS)
     await test.step(name, async () => {
       const drawer = await lab.openDrawer(name);
@@ -126,8 +123,7 @@ test('each drawer', async ({ lab, page }) => {
 });
 
 test('what can still happen: asked, and answered', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world('title One command\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
+  await lab.openWorld('title One command\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
   await drawer.getByText('More that may happen').click();
@@ -139,8 +135,7 @@ test('what can still happen: asked, and answered', async ({ lab, page }) => {
 });
 
 test('a bookmark: its dialog, its card, the list', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
   await dialog.getByLabel('Text').fill('What do they know?');
@@ -184,7 +179,7 @@ test('assignments: the drawer, one that is made, its sheet, and hand-ins', async
 });
 
 test('the lesson', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   const drawer = await lab.openDrawer('Lessons');
   await drawer.getByRole('button', { name: 'Begin' }).first().click();
   await expect(page.locator('[data-part="lesson"] .lesson-option').first()).toBeEnabled();
@@ -201,8 +196,7 @@ test('on a phone', async ({ lab, page }) => {
 
 test('with reduced motion, messages stand at three places on their way', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('in flight 1 any');
   const { flights } = await lab.frame();
   const flight = flights.find((f) => f.arrivesAt - f.sentAt > 4_000)!;
@@ -220,8 +214,7 @@ test('with reduced motion, messages stand at three places on their way', async (
 
 test('with forced colours everything is still there', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   for (const node of [1, 2, 3]) await expect(lab.card(node)).toBeVisible();
   await expect(lab.cell(0, 1)).toBeVisible();
   await page.keyboard.press('x');

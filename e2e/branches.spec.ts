@@ -3,8 +3,7 @@ import type { Locator } from '@playwright/test';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
 test('an act in the past forks; the old future is returned to, renamed, removed', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const early = await lab.digest();
   await lab.until('acknowledged 8');
   const old = await lab.digest();
@@ -57,8 +56,7 @@ test('an act in the past forks; the old future is returned to, renamed, removed'
 });
 
 test('undo takes the last act back, and what followed from it', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const before = await lab.digest();
   await page.keyboard.press('2');
   await page.keyboard.press('k');
@@ -75,8 +73,7 @@ test('undo takes the last act back, and what followed from it', async ({ lab, pa
 
 /** Two futures of one moment: the leader crashes in one, and in the other nobody does anything. */
 async function twoFutures(lab: Lab): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const fork = (await lab.digest()).event;
   await lab.until('acknowledged 8');
   const first = (await lab.digest()).event;

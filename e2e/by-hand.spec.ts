@@ -3,8 +3,7 @@ import { WORLDS } from '../src/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
 test('of two candidates the one leads whose messages are delivered', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(WORLDS.find((w) => w.id === 'by-hand')!.text);
+  await lab.openWorld(WORLDS.find((w) => w.id === 'by-hand')!.text);
   const inspector = page.locator('[data-part="inspector"]');
   const deliver = async (type: string, from: number, to: number): Promise<void> => {
     const { id } = (await lab.frame()).flights.find((f) => f.type === type && f.from === from && f.to === to)!;

@@ -2,8 +2,7 @@
 import { CALM, expect, test } from './lab.ts';
 
 test('a command sent by hand is chosen, applied on every node, and answered', async ({ lab }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('key');
   await drawer.getByRole('textbox', { name: 'Value' }).fill('42');
@@ -22,8 +21,7 @@ test('a command sent by hand is chosen, applied on every node, and answered', as
 });
 
 test('reading, deleting and comparing go through the log as well', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Clients');
   const latest = drawer.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first();
   const send = async (operation: string, told: string): Promise<void> => {
@@ -45,8 +43,7 @@ test('reading, deleting and comparing go through the log as well', async ({ lab,
 });
 
 test('a command that cannot be is refused beside its field, and nothing is sent', async ({ lab }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { event } = await lab.digest();
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('two words');

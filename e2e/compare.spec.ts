@@ -19,7 +19,7 @@ async function follow(lab: Lab, link: string): Promise<void> {
 }
 
 test('one press answers whether the leader should be in the middle; link and command line repeat it', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   await lab.button('Compare regions and protocols').click();
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   const answer = dialog.getByRole('status');
@@ -42,8 +42,7 @@ test('one press answers whether the leader should be in the middle; link and com
 });
 
 test('the key opens the costs of the protocols; words and rules are a tab away', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('Shift+R');
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   await expect(dialog.getByRole('table', { name: /^When the leader crashes/ })).toContainText('Raft');
@@ -56,8 +55,7 @@ test('the key opens the costs of the protocols; words and rules are a tab away',
 });
 
 test('a running cluster is put into regions, with a round trip of one’s own', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('combobox', { name: 'Where the cluster is' }).click();
   await page.getByRole('option', { name: 'US and Europe' }).click();
@@ -85,8 +83,7 @@ test('a link repeats a sweep', async ({ lab, page }) => {
 });
 
 test('a link repeats an exploration', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world('title One candidate\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1');
+  await lab.openWorld('title One candidate\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();

@@ -56,8 +56,7 @@ export async function makeCue(page: Page, { title, notes, ask, answers = [], why
 /** A run with three cues; its third one is shown. */
 export async function prepare(lab: Lab): Promise<void> {
   const { page } = lab;
-  await lab.open();
-  await lab.world(WORLD);
+  await lab.openWorld(WORLD);
   await makeCue(page, CUES[0]);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');

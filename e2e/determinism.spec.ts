@@ -9,6 +9,11 @@ import { writeTrace } from '../src/trace/trace-file.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const EVENTS_ON = 4_000;
+const SAMPLE = WORLDS.filter((_, i) => i % 12 === 0);
+const WORLD_SETS = [
+  { name: 'a sample of the ready worlds', worlds: SAMPLE, tag: [] },
+  { name: 'all other ready worlds', worlds: WORLDS.filter((world) => !SAMPLE.includes(world)), tag: ['@soak'] },
+];
 
 function opened(world: ReadyWorld): OpenedScenario {
   const result = openScenario(world.text);
@@ -28,35 +33,34 @@ async function isThere(lab: Lab, { event, world }: Moment): Promise<void> {
   expect({ event: shown.event, digest: shown.digest }).toEqual({ event, digest: printDigest(world.digest()) });
 }
 
-test('every ready world, begun from its text, has the same digest in Node and in the browser', async ({ lab }) => {
-  await lab.open();
-  for (const world of WORLDS)
-    await test.step(world.title, async () => {
-      await lab.world(world.text);
-      await isThere(lab, execute(opened(world), (await lab.digest()).event));
-    });
-});
+for (const { name, worlds, tag } of WORLD_SETS) {
+  test(`${name}: opened from the text, the digests in Node and in the browser are equal`, { tag }, async ({ lab }) => {
+    await lab.openPaused();
+    for (const world of worlds)
+      await test.step(world.title, async () => {
+        await lab.world(world.text);
+        await isThere(lab, execute(opened(world), (await lab.digest()).event));
+      });
+  });
 
-test('every ready world, executed thousands of events in Node and saved, has the same digest opened in the browser', async ({
-  lab,
-  page,
-}) => {
-  await lab.open();
-  for (const world of WORLDS)
-    await test.step(world.title, async () => {
-      const { header, journal, startEvent } = opened(world);
-      const far = execute(opened(world), startEvent + EVENTS_ON);
-      const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: far.event };
-      const run = { ...onlyTitle(world.title), header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
-      const digests = new Map([[1, [{ event: far.event, digest: far.world.digest() }]]]);
-      const before = (await lab.run()).id;
-      const choosing = page.waitForEvent('filechooser');
-      await lab.button('Open a saved run').click();
-      await (
-        await choosing
-      ).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(writeTrace(run, digests)) });
-      await expect.poll(async () => (await lab.run()).id).not.toBe(before);
-      await isThere(lab, far);
-      await expect(lab.notice(/was opened in part|was not opened/)).toHaveCount(0);
-    });
-});
+  test(`${name}: saved in Node after thousands of events, the digests in the browser are equal`, { tag }, async ({ lab, page }) => {
+    await lab.openPaused();
+    for (const world of worlds)
+      await test.step(world.title, async () => {
+        const { header, journal, startEvent } = opened(world);
+        const far = execute(opened(world), startEvent + EVENTS_ON);
+        const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: far.event };
+        const run = { ...onlyTitle(world.title), header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
+        const digests = new Map([[1, [{ event: far.event, digest: far.world.digest() }]]]);
+        const before = (await lab.run()).id;
+        const choosing = page.waitForEvent('filechooser');
+        await lab.button('Open a saved run').click();
+        await (
+          await choosing
+        ).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(writeTrace(run, digests)) });
+        await expect.poll(async () => (await lab.run()).id).not.toBe(before);
+        await isThere(lab, far);
+        await expect(lab.notice(/was opened in part|was not opened/)).toHaveCount(0);
+      });
+  });
+}

@@ -5,8 +5,7 @@ import { CALM, expect, test, textOn, type Lab } from './lab.ts';
 
 test('a disk is filled and freed, stalled, and its node crashed at a write', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await hands.drawer(5, 'Disks');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n2' });
   await hands.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
@@ -52,8 +51,7 @@ test('a record in the middle is damaged: the node takes no part, and rejoins und
 
 test('a lost disk is told by D8; the node rejoins under a new identity, is taught, and votes', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM.replace('cluster 3', 'cluster 5'));
+  await lab.openWorld(CALM.replace('cluster 3', 'cluster 5'));
   const drawer = await hands.drawer(5, 'Disks');
   await hands.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n4');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n4' });
@@ -109,8 +107,7 @@ test('a torn tail is cut at the restart; damage by hand is found; a failed batte
 
 test('devices and sync policies: what is unsafe is marked, and what a crash would cost is counted apart', async ({ lab, page }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM.replace('clients=2', 'clients=6 think=0'));
+  await lab.openWorld(CALM.replace('clients=2', 'clients=6 think=0'));
   const drawer = await hands.drawer(5, 'Disks');
   for (const [name, micros, battery] of [
     [/^NVMe/, 100, false],

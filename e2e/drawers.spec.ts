@@ -18,8 +18,7 @@ async function commitLatency(lab: Lab, commands: number): Promise<number> {
 }
 
 test('Disks: the sync latency is turned up in the running world, and commits become slow', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
+  await lab.openWorld(CALM.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
   const fast = await commitLatency(lab, 3);
   const drawer = await lab.openDrawer('Disks');
   const { event } = await lab.digest();
@@ -35,8 +34,7 @@ test('Disks: the sync latency is turned up in the running world, and commits bec
 });
 
 test('Disks: one node’s own latency by keys, and its reset', async ({ lab }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Disks');
   await drawer.getByRole('radio', { name: 'Each node its own' }).click();
   const slider = drawer.getByRole('slider', { name: 'n2', exact: true });
@@ -49,8 +47,7 @@ test('Disks: one node’s own latency by keys, and its reset', async ({ lab }) =
 });
 
 test('Network: a partition with the leader alone, and healed', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('button', { name: 'Leader alone' }).click();
   await drawer.getByRole('button', { name: 'Cut between the sides' }).click();
@@ -63,8 +60,7 @@ test('Network: a partition with the leader alone, and healed', async ({ lab, pag
 });
 
 test('Network: loss and delay in the running world', async ({ lab }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Network');
   const slider = drawer.getByRole('slider', { name: 'Loss', exact: true });
   await slider.focus();
@@ -75,8 +71,7 @@ test('Network: loss and delay in the running world', async ({ lab }) => {
 });
 
 test('Cluster: a new world with seven nodes, said to be one', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Cluster');
   const nodes = drawer.getByRole('slider', { name: 'Nodes' });
   await nodes.focus();
@@ -89,8 +84,7 @@ test('Cluster: a new world with seven nodes, said to be one', async ({ lab, page
 });
 
 test('Cluster: a rule turned off is confirmed, marked, and caught', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Cluster');
   await drawer.getByRole('switch', { name: 'Own value' }).click();
   await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
@@ -99,8 +93,7 @@ test('Cluster: a rule turned off is confirmed, marked, and caught', async ({ lab
 });
 
 test('Checks: each is listed with how often it was tried; a broken world stops at the one that fails', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Checks');
   for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
     await expect(drawer.getByText(id, { exact: true })).toBeVisible();
@@ -112,7 +105,7 @@ test('Checks: each is listed with how often it was tried; a broken world stops a
 });
 
 test('Worlds: all are listed, and one of each group is opened, stands, and is played', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   const drawer = await lab.openDrawer('Worlds');
   expect(WORLDS.length).toBeGreaterThanOrEqual(8);
   await expect(drawer.locator('.world-open')).toHaveCount(WORLDS.length);
@@ -136,7 +129,7 @@ test('Worlds: all are listed, and one of each group is opened, stands, and is pl
 });
 
 test('Help: signs and words, and the way to the keys', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   const drawer = await lab.openDrawer('Help');
   for (const word of ['ballot', 'promise', 'chosen', 'no-op']) await expect(drawer.getByText(word, { exact: true }).first()).toBeVisible();
   await drawer.getByRole('button', { name: 'List of keys' }).click();
@@ -144,8 +137,7 @@ test('Help: signs and words, and the way to the keys', async ({ lab, page }) => 
 });
 
 test('Events: filtered by words, by node, all of them, and from an event to its cause', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   await page.keyboard.press('/');

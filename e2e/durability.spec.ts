@@ -18,7 +18,7 @@ const LOADED = [
   '',
 ].join('\n');
 
-test('SIGKILL twice in a row, at random moments of a loaded run', async ({ baseURL }) => {
+test('SIGKILL twice in a row, at random moments of a loaded run', { tag: '@soak' }, async ({ baseURL }) => {
   const profile = await makeProfile();
   let emptied = 0;
   let browser = await startBrowser(BROWSER.executablePath, profile);

@@ -18,7 +18,7 @@ const drop = (lab: Lab, name: string, text: string): Promise<void> =>
 
 test('a scenario and a lesson that need an earlier engine run there, with a notice', async ({ lab, page }) => {
   const notice = lab.notice('Opened with an earlier engine');
-  await lab.open();
+  await lab.openPaused();
   await drop(lab, 'old.txt', NEEDS_ENGINE_3);
   await expect(notice).toContainText('Running on engine 3');
   await lab.world('title New\ncluster 3');
@@ -39,7 +39,7 @@ test('a scenario and a lesson that need an earlier engine run there, with a noti
 });
 
 test('a run that an earlier release saved opens as it was, and moves to today’s engine beside it', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   await drop(lab, 'old.synod', OLD);
   await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
   const last = [...OLD.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];

@@ -10,9 +10,8 @@ command x=1 to n1
 command x=2 to n3
 `;
 
-test('a student asks what can still happen, plays one outcome, then the other', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(DUEL);
+test('a student asks what can still happen, plays one outcome, then the other', { tag: '@smoke' }, async ({ lab, page }) => {
+  await lab.openWorld(DUEL);
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
   const begin = drawer.getByRole('button', { name: 'Try every order' });

@@ -15,8 +15,7 @@ run until acknowledged 4
 `;
 
 async function openDialog(lab: Lab): Promise<Locator> {
-  await lab.open();
-  await lab.world(WORLD);
+  await lab.openWorld(WORLD);
   await lab.page.keyboard.press('Shift+S');
   const dialog = lab.page.getByRole('dialog', { name: 'Export' });
   await expect(dialog).toBeVisible();
@@ -55,8 +54,7 @@ async function setField(dialog: Locator, label: string, value: number): Promise<
 }
 
 test('the space–time diagram as it stands, as SVG and as PNG', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(WORLD);
+  await lab.openWorld(WORLD);
   await page.keyboard.press('q');
   await expect(page.getByRole('application', { name: 'Space–time diagram' })).toBeVisible();
   await page.getByRole('button', { name: 'Export the diagram' }).press('Enter');
@@ -72,7 +70,7 @@ test('the space–time diagram as it stands, as SVG and as PNG', async ({ lab, p
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
 });
 
-test('the picture of the moment shown, as SVG and as PNG', async ({ lab, page }) => {
+test('the picture of the moment shown, as SVG and as PNG', { tag: '@smoke' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const frame = await lab.frame();
   const svg = await exported(dialog);

@@ -19,9 +19,8 @@ async function choose(lab: Lab, name: string, text: string): Promise<void> {
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 }
 
-test('saved and opened elsewhere, a run with a crash and a branch has the same digests', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+test('saved and opened elsewhere, a run with a crash and a branch has the same digests', { tag: '@smoke' }, async ({ lab, page }) => {
+  await lab.openWorld(CALM);
   const early = await lab.digest();
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
@@ -79,8 +78,7 @@ const BAD: readonly BadFile[] = [
 ];
 
 test('a file that cannot be is refused with a sentence, and the open run is untouched', async ({ lab }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { text } = await save(lab);
   const before = await lab.digest();
   for (const { name, spoil, says } of BAD)

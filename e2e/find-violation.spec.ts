@@ -6,8 +6,7 @@ import { CALM, expect, test, type Lab } from './lab.ts';
 const found = (lab: Lab) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
 
 test('by keys alone: a rule off, found, made smaller, played to the violation, and marked as broken', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { keyboard } = page;
   await keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
@@ -61,8 +60,7 @@ test('by keys alone: a rule off, found, made smaller, played to the violation, a
 });
 
 test('what was found is saved as a scenario that gives the same violation', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
   await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
@@ -81,8 +79,7 @@ test('with every rule on nothing is found, and that is said; a search can be sto
   lab,
   page,
 }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const checks = await lab.openDrawer('Checks');
   await checks.getByRole('radio', { name: 'Search' }).click();
   const drawer = lab.drawer('Find a violation');

@@ -12,8 +12,7 @@ run until applied 1 everywhere
 `;
 
 test('one Accept dropped on a paused run leaves a gap in one log, and it is closed', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(BEFORE);
+  await lab.openWorld(BEFORE);
   await page.evaluate(() => window.synod.input({ kind: 'command', operation: { op: 'put', key: 'x', value: '2' } }));
   await lab.until('in flight 1 Accept 2 n1 -> n2');
   const accept = (await lab.frame()).flights.find((f) => f.type === 'Accept' && f.slot === 2 && f.to === 2)!;
@@ -47,8 +46,7 @@ test('one Accept dropped on a paused run leaves a gap in one log, and it is clos
 });
 
 test('a slot selected in the grid says who voted and why', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(BEFORE);
+  await lab.openWorld(BEFORE);
   await lab.cell(0, 1).click();
   const inspector = page.locator('[data-part="inspector"]');
   await expect(inspector.getByRole('heading', { name: 'Slot 1' })).toBeVisible();

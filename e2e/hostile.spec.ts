@@ -21,8 +21,7 @@ async function bring(lab: Lab, name: string, buffer: Buffer): Promise<string> {
 }
 
 test('hostile files are refused by the page, and the open run stands where it stood', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
   const good = await readFile(await (await downloading).path(), 'utf8');

@@ -2,8 +2,7 @@
 import { CALM, expect, Lab, test, textOn, watchErrors } from './lab.ts';
 
 test('loading the page again resumes the run where it was', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const before = await lab.digest();
@@ -29,8 +28,7 @@ test('a run that plays goes on playing after it is loaded again', async ({ lab, 
 });
 
 test('power failure: every node comes back from its stored disk alone', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;
   const drawer = await lab.openDrawer('Disks');
@@ -50,8 +48,7 @@ test('power failure: every node comes back from its stored disk alone', async ({
 });
 
 test('an engine that is killed is started again from the stored run', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => window.synod.killEngine());
@@ -72,8 +69,7 @@ test('an engine that dies by itself is noticed, started again, and the page says
     };
     Object.assign(window, { endWorker: () => workers.at(-1)!.terminate() });
   });
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
@@ -83,8 +79,7 @@ test('an engine that dies by itself is noticed, started again, and the page says
 });
 
 test('a second tab shows the run read-only and says that it is open elsewhere', async ({ lab, context }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   const page = await context.newPage();
@@ -137,8 +132,7 @@ test('after the first act the browser is asked to keep the run; where Safari ref
       return Promise.resolve(false);
     };
   });
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await expect(page.locator('body')).not.toHaveAttribute('data-asked');
   for (const kind of ['crash', 'restart', 'crash', 'restart', 'crash'] as const)
     await page.evaluate((k) => window.synod.input({ kind: k, node: 2 }), kind);

@@ -4,8 +4,7 @@ import type { Locator } from '@playwright/test';
 import { CALM, expect, test } from './lab.ts';
 
 test('by keys alone: command, crash, election, a message dropped, back in time, fork, undo', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { keyboard } = page;
 
   await test.step('N: a command', async () => {
@@ -83,8 +82,7 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
 });
 
 test('F6 goes from part to part, Tab through everything, and the focus can be seen', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // each is loaded by itself
   const parts = new Set<string>();
   for (let n = 0; n < 8; n++) {
@@ -106,8 +104,7 @@ test('F6 goes from part to part, Tab through everything, and the focus can be se
 });
 
 test('? lists every key, and a dialog keeps the keys to itself', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keys' });
   await expect(dialog).toContainText('Crash the leader');
@@ -132,8 +129,7 @@ test('? lists every key, and a dialog keeps the keys to itself', async ({ lab, p
 });
 
 test('whatever opens takes the focus and gives it back: dialogs to what opened them, drawers to the rail', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const dialog = page.getByRole('dialog');
   const closes = async (from: Locator): Promise<void> => {
     await expect(dialog).toBeVisible();
@@ -165,8 +161,7 @@ test('a menu opens under its button by click or key, closes where it was opened,
   lab,
   page,
 }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const menu = page.getByRole('menu');
   const button = page.getByRole('button', { name: /^World: / });
   await button.click();
@@ -185,8 +180,7 @@ test('a menu opens under its button by click or key, closes where it was opened,
 });
 
 test('in the log grid arrows move about, and Enter selects', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.locator('.log-grid [tabindex="0"]').focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowRight');
@@ -196,8 +190,7 @@ test('in the log grid arrows move about, and Enter selects', async ({ lab, page 
 });
 
 test('Esc cancels a drawer or a dialog that is still being loaded, and the next key works', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   // Scripts never arrive from now on.
   await page.route('**/*.js', () => undefined);
   for (const key of ['n', 'Shift+Q']) {

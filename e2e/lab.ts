@@ -68,14 +68,24 @@ export class Lab {
     await this.ready();
   }
 
-  /** The first world, before it has played at all: the same moment on every machine. */
+  /** Opens the default world before it has played. The moment is the same on every machine, and a paused page uses no CPU. */
   async openPaused(): Promise<void> {
+    await this.openWithoutPlaying();
+    await this.pause();
+  }
+
+  /** Opens the page with the test's own scenario, paused at the scenario's end. */
+  async openWorld(scenario: string): Promise<void> {
+    await this.openWithoutPlaying();
+    await this.world(scenario);
+  }
+
+  private async openWithoutPlaying(): Promise<void> {
     await this.page.addInitScript(() => {
-      if (localStorage.getItem('synod.choices') === null)
+      if (location.protocol !== 'about:' && localStorage.getItem('synod.choices') === null)
         localStorage.setItem('synod.choices', JSON.stringify({ state: { playOnStart: false }, version: 0 }));
     });
     await this.open();
-    await this.pause();
   }
 
   async ready(): Promise<void> {

@@ -137,8 +137,7 @@ test('a lecture with two windows: cues, questions, a remote, an act, and either 
 });
 
 test('one screen; pointing moves nothing; one press takes back one step of any kind', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(WORLD);
+  await lab.openWorld(WORLD);
 
   await test.step('a message that is pointed at dims the rest, and nothing moves, whichever panels are open', async () => {
     await lab.until('in flight 2 Accept');

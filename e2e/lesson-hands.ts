@@ -4,7 +4,7 @@ import { expect, type Lab } from './lab.ts';
 import type { Locator } from '@playwright/test';
 
 export async function begin(lab: Lab, lesson: Lesson): Promise<Locator> {
-  await lab.open();
+  await lab.openPaused();
   const drawer = await lab.openDrawer('Lessons');
   await drawer.getByRole('button', { name: `Begin ${lesson.title}`, exact: true }).click();
   return arrived(lab, lesson);

@@ -88,7 +88,7 @@ test('on a phone the way to the question is in sight, the log is a tap away abov
   await expect(player.locator('.lesson-reply')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a student who acts at a stop has a run of their own, and comes back to the lesson’s', async ({ lab, page }) => {
+test('a student who acts at a stop has a run of their own, and comes back to the lesson’s', { tag: '@smoke' }, async ({ lab, page }) => {
   const player = await begin(lab, lesson);
   await expect(player).toContainText('Predict first');
   const { event, digest } = await lab.digest();

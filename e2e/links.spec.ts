@@ -24,8 +24,7 @@ async function paste(page: Page, text: string): Promise<void> {
 const bomb = (bytes: number): string => `#trace=${deflateRawSync(Buffer.alloc(bytes)).toString('base64url')}&event=1`;
 
 test('opened in another profile, a link gives the same run with its branches, at the same moment', async ({ lab, page, browser }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const tip = await lab.digest();
@@ -71,8 +70,7 @@ test('opened in another profile, a link gives the same run with its branches, at
 });
 
 test('a link opened in an open page gets a run of its own, by the address and by paste; the one before is kept', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const first = await lab.digest();
   const address = await copyLink(lab);
   await lab.world(OTHER);
@@ -94,8 +92,7 @@ test('a link opened in an open page gets a run of its own, by the address and by
 });
 
 test('a bomb, a link cut short, and other pastes are refused with a sentence, and the run stays', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const before = await lab.digest();
   const address = await copyLink(lab);
   const refused = lab.notice('The linked run was not opened');
@@ -135,8 +132,7 @@ test('a bomb, a link cut short, and other pastes are refused with a sentence, an
 });
 
 test('a run too large for a link: the page says how large, and offers the file', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.evaluate(async () => {
     for (let i = 0; i < 12; i++) {
       const value = Array.from(crypto.getRandomValues(new Uint8Array(450)), (b) => b.toString(16).padStart(2, '0')).join('');
@@ -162,8 +158,7 @@ test('without a clipboard the link stands in a field, selected', async ({ lab, p
   await page.addInitScript(() => {
     navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
   });
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.button('Copy a link to this run').click();
   const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'The link' });
   await expect(field).toHaveValue(/#trace=[\w-]+&event=\d+$/);
@@ -175,8 +170,7 @@ test('without a clipboard the link stands in a field, selected', async ({ lab, p
 });
 
 test('folders, several files and what is no text are refused when they are dropped', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drop = (files: readonly (readonly [string, readonly number[]])[]): Promise<void> =>
     page.evaluate((given) => {
       const data = new DataTransfer();
@@ -198,8 +192,7 @@ test('folders, several files and what is no text are refused when they are dropp
 });
 
 test('a second tab of the same browser opens the link in a run of its own', async ({ lab, context }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const address = await copyLink(lab);
   await lab.world(OTHER);
   const second = new Lab(await context.newPage());

@@ -10,8 +10,7 @@ import { CALM, expect, test, type Lab } from './lab.ts';
 import { readFile } from 'node:fs/promises';
 
 async function openMeasure(lab: Lab): Promise<Locator> {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.page.keyboard.press('Shift+Q');
   const dialog = lab.page.getByRole('dialog', { name: 'Measure' });
   await expect(dialog.getByText('Nothing has been measured yet')).toBeVisible();
@@ -76,8 +75,7 @@ test('a question with one press; stopped, its values stay; asked again, they sta
 });
 
 test('the run over time: the arrows go bin by bin to moments of the run, and a table says the same', async ({ lab }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('acknowledged 40');
   const hands = new Hands(lab);
   const numbers = await hands.drawer(8, 'Numbers');

@@ -5,8 +5,7 @@ import { CALM, expect, test } from './lab.ts';
 
 test('a learner joins, becomes a member through the α-window, and the leader is removed by stopping the world', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const drawer = await hands.drawer(3, 'Cluster');
 
   await test.step('a node is added: a learner, and no vote of it counts', async () => {

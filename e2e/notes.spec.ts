@@ -33,7 +33,7 @@ async function prepare(lab: Lab): Promise<void> {
 }
 
 test('bookmarks are named, walked, edited, removed and put back, and are there after a reload', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   await prepare(lab);
   await expect(card(page)).toContainText('Six <b>answers</b>');
   await page.locator('body').press('Shift+J');
@@ -58,7 +58,7 @@ test('bookmarks are named, walked, edited, removed and put back, and are there a
 });
 
 test('what is written goes with the file, and is read where it is opened', async ({ lab, page, browser }) => {
-  await lab.open();
+  await lab.openPaused();
   await prepare(lab);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
@@ -66,7 +66,7 @@ test('what is written goes with the file, and is read where it is opened', async
 
   const student = new Lab(await browser.newPage({ viewport: { width: 390, height: 844 } }));
   const errors = watchErrors(student.page);
-  await student.open();
+  await student.openPaused();
   const choosing = student.page.waitForEvent('filechooser');
   await student.page.locator('body').press('o');
   await (await choosing).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(text) });

@@ -31,7 +31,7 @@ async function change(field: Locator, from: string, to: string): Promise<void> {
 }
 
 test('a lesson is written beside its cluster, saved, opened by link and by drop, and taken to its end', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   await (await lab.openDrawer('Lessons')).getByRole('button', { name: 'Write a lesson' }).click();
   const drawer = lab.drawer('Write a lesson');
   await drawer.getByRole('button', { name: 'Begin with an example' }).click();
@@ -96,7 +96,7 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
 });
 
 test('a file with mistakes opens with them; a run with bookmarks becomes a lesson that plays', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   await drop(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
   await expect(lab.notice('broken.md has a mistake')).toContainText('Line 7:');
   await expect(lab.drawer('Write a lesson').getByRole('region', { name: 'Mistakes' })).toContainText('perhaps “leader”');
@@ -133,7 +133,7 @@ test('a file with mistakes opens with them; a run with bookmarks becomes a lesso
 });
 
 test('a Markdown lesson is rendered without comments or remote images, and saved with its engine', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   const text = [
     '---\ntags: [paxos]\n---\n# Quorums',
     '## Three nodes\n\n```scenario\ncluster 3\n```',

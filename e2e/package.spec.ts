@@ -106,7 +106,7 @@ it('packed and installed without a network, it opens the laboratory, and program
   expect(await ended).toBe(0);
 });
 
-it('installed from a git address, it is built there, and is the same package', async ({ project }) => {
+it('installed from a git address, it is built there, and is the same package', { tag: '@soak' }, async ({ project }) => {
   const listed = spawnSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' }).stdout;
   for (const name of listed.split('\n').filter((n) => n !== '' && existsSync(ROOT + n))) {
     mkdirSync(dirname(project.at(`origin/${name}`)), { recursive: true });

@@ -56,8 +56,7 @@ test('on a phone, by touch: play, crash, log, events, a node, a drawer', async (
 });
 
 test('what is typed right after the key of a field that has yet to be loaded goes into it', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { event } = await lab.digest();
   await page.keyboard.type('/promise');
   await expect(page.getByRole('textbox', { name: 'Filter the events by text' })).toHaveValue('promise');
@@ -113,8 +112,7 @@ test('on every phone and tablet nothing overlaps, nothing is cut off, and all of
 });
 
 test('What if shows nine nodes together with their time, upright and sideways', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM.replace('cluster 3', 'cluster 9'));
+  await lab.openWorld(CALM.replace('cluster 3', 'cluster 9'));
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   await page.keyboard.press('Shift+W');
@@ -145,8 +143,7 @@ test('at 400 % zoom a lesson can be read and answered, also under a band', async
 
 test('a notice goes away by itself', async ({ lab, page }) => {
   await page.clock.install();
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
   await lab.settled();
   await page.keyboard.press('x');

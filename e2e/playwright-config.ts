@@ -1,4 +1,5 @@
 // Journeys in a real Chromium: on the built app, served as plain files under a path; the storage contract on the development server.
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from '../tools/browser.mjs';
 import { findOther, OTHERS } from '../tools/other-programs.mjs';
@@ -24,8 +25,9 @@ export const STEP_MILLIS = 120_000;
 export default defineConfig({
   testDir: '.',
   outputDir: '../test-results/journeys',
-  fullyParallel: false,
-  workers: 2,
+  fullyParallel: true,
+  // A playing page keeps about two cores busy.
+  workers: Math.max(2, Math.floor(availableParallelism() / 2)),
   retries: 0,
   forbidOnly: true,
   timeout: 8 * STEP_MILLIS,

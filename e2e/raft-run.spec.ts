@@ -1,9 +1,8 @@
 // Raft in the page: chosen in the controls, told in its own words, kept like any run, and compared with Multi-Paxos.
 import { CALM, expect, test } from './lab.ts';
 
-test('a cluster of Raft is begun, loses its leader, and is the same after a reload', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+test('a cluster of Raft is begun, loses its leader, and is the same after a reload', { tag: '@smoke' }, async ({ lab, page }) => {
+  await lab.openWorld(CALM);
   const cluster = await lab.openDrawer('Cluster');
   await cluster.getByRole('radio', { name: 'Raft' }).click();
   await expect(cluster.getByRole('radiogroup', { name: 'Election' })).toHaveCount(0);
@@ -35,8 +34,7 @@ test('a cluster of Raft is begun, loses its leader, and is the same after a relo
 });
 
 test('one story on both protocols, each in its own words, under one time track', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world('title A crash\ncluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 900ms');
+  await lab.openWorld('title A crash\ncluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 900ms');
   await page.keyboard.press('Shift+W');
   const dialog = page.getByRole('dialog', { name: 'What if…' });
   await dialog.getByRole('radio', { name: 'Raft' }).click();

@@ -5,8 +5,7 @@ test('the explorer and the search each show two leaders in one term when servers
   const playsToViolation = async (): Promise<void> => {
     await expect.poll(async () => (await lab.frame()).violation?.invariant).toBe('R1');
   };
-  await lab.open();
-  await lab.world('title Two candidates\ncluster 3 exact protocol=raft break=vote-twice\ntimeout n1\ntimeout n3');
+  await lab.openWorld('title Two candidates\ncluster 3 exact protocol=raft break=vote-twice\ntimeout n1\ntimeout n3');
 
   await page.keyboard.press('Shift+V');
   const explorer = lab.drawer('What can still happen?');

@@ -14,8 +14,7 @@ run until acknowledged 4
 
 test('each mode is sent, answered and told apart; the whole history is linearizable', async ({ lab, page }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(LEASES);
+  await lab.openWorld(LEASES);
   await page.keyboard.press('n');
   const clients = lab.drawer('Clients');
   await hands.choose(clients.getByRole('radiogroup', { name: 'Operation' }), 'get');

@@ -5,8 +5,7 @@ import { expect, test } from './lab.ts';
 const ready = (id: string): string => WORLDS.find((w) => w.id === id)!.text;
 
 test('by keyboard: a node restarts from a checkpoint, and its recovery is stepped through', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(ready('recovery'));
+  await lab.openWorld(ready('recovery'));
   const { keyboard } = page;
   await keyboard.press('2');
   await keyboard.press('r');
@@ -36,8 +35,7 @@ test('by keyboard: a node restarts from a checkpoint, and its recovery is steppe
 });
 
 test('from the event: a torn tail is cut off first', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(ready('torn-tail'));
+  await lab.openWorld(ready('torn-tail'));
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(lab.card(3)).toHaveAttribute('data-status', 'up');

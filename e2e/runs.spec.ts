@@ -10,8 +10,7 @@ const stability = courseLesson('stability');
 const OTHER = CALM.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
 
 test('opening a world keeps the run before; each can be opened, renamed, saved and deleted', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   const calm = await lab.digest();
@@ -59,8 +58,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
 });
 
 test('a lesson that is left and come back to finds its own run', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const card = (of: Page) => of.getByRole('listitem').filter({ has: of.getByRole('heading', { name: stability.title }) });
   await page.keyboard.press('l');
   await card(page)
@@ -83,8 +81,7 @@ test('a lesson that is left and come back to finds its own run', async ({ lab, p
 });
 
 test('an address that names a kept run opens it; of one that is not kept the page says so', async ({ lab, context }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const { event } = await lab.digest();
   await lab.world(OTHER);
   const tab = new Lab(await context.newPage());

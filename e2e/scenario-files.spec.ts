@@ -17,8 +17,7 @@ async function paste({ page }: Lab, text: string): Promise<void> {
 }
 
 test('as text, as JSON and from a file; what is wrong is refused with its line or step', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const title = (): Promise<string | undefined> => page.evaluate(() => window.synod.run()?.title);
   await paste(lab, JSON.stringify({ ...JSON_FORM, steps: [{ fly: 1 }] }));
   await expect(lab.notice(/not opened$/).locator('p')).toHaveText(/^Step 1: found “fly”/);
@@ -38,7 +37,7 @@ test('a table of promises and votes is typed, refused where no run leads to it, 
   lab,
   page,
 }) => {
-  await lab.open();
+  await lab.openPaused();
   await lab.openDrawer('Worlds');
   await page.getByRole('button', { name: 'Start from a table of votes' }).click();
   const dialog = page.getByRole('dialog', { name: 'Start from a table of votes' });

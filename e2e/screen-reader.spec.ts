@@ -6,8 +6,8 @@ import type { Locator, Page } from '@playwright/test';
 
 const spokenIn = (page: Page): Locator => page.getByRole('log', { name: 'What was said last' });
 
-test('a blind student finishes the first three lessons', async ({ lab, page }) => {
-  await lab.open();
+test('a blind student finishes the first three lessons', { tag: '@soak' }, async ({ lab, page }) => {
+  await lab.openPaused();
   const hands = new Hands(lab);
   await hands.press(page.getByRole('button', { name: 'Start here' }));
   for (const [n, lesson] of LESSONS.slice(0, 3).entries())
@@ -55,8 +55,7 @@ const rightOf = ({ options }: Question): string => plainText(options.find((o) =>
 const isFocused = (what: Locator): Promise<boolean> => what.evaluateAll((all) => all.some((e) => e === document.activeElement));
 
 test('what happens is said: who leads, what was chosen, what an act did, and which message was chosen by a key', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const spoken = spokenIn(page);
   await expect(spoken).toBeAttached(); // it is loaded after the cluster
   await page.keyboard.press('.');
@@ -95,8 +94,7 @@ async function namesStandStill({ page }: Lab): Promise<void> {
 }
 
 test('the focus is never lost: after a menu, a message that is dropped, and in the log', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const hands = new Hands(lab);
   await test.step('a node’s menu gives it back to the node', async () => {
     const node = page.getByRole('button', { name: /^n2, / });

@@ -18,8 +18,7 @@ async function phase1ForOne(lab: Lab): Promise<number> {
 
 test('elections: Basic pays Phase 1 for every command, lazy waits for the first request', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM.replace('clients=2', 'clients=1'));
+  await lab.openWorld(CALM.replace('clients=2', 'clients=1'));
   expect(await phase1ForOne(lab)).toBe(0);
   const cluster = await hands.drawer(3, 'Cluster');
   await hands.choose(cluster.getByRole('radiogroup', { name: 'Election' }), 'Basic');
@@ -43,8 +42,7 @@ test('elections: Basic pays Phase 1 for every command, lazy waits for the first 
 
 test('batching, checkpoints and the processor, in the running world', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM.replace('clients=2', 'clients=8 think=0 window=2'));
+  await lab.openWorld(CALM.replace('clients=2', 'clients=8 think=0 window=2'));
   const cluster = await hands.drawer(3, 'Cluster');
 
   await test.step('batches: several commands in one slot', async () => {
@@ -86,8 +84,7 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
 
 test('clocks drift and leases allow for it, in a new world; a broken rule is begun after a question', async ({ lab, page }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const cluster = await hands.drawer(3, 'Cluster');
   const clocks = await hands.unfold(cluster, 'Leases and clocks');
   await hands.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
@@ -116,8 +113,7 @@ test('clocks drift and leases allow for it, in a new world; a broken rule is beg
 
 test('the network: one way cut and mended, a narrow link, heavy delays, order; a paused node', async ({ lab, page }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const network = await hands.drawer(4, 'Network');
   const link = network.getByRole('region', { name: 'One link, one way' }).or(network);
   await hands.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
@@ -148,8 +144,7 @@ test('the network: one way cut and mended, a narrow link, heavy delays, order; a
 
 test('clients: an open load past what the disks can do, reads, keys, time-outs; the numbers stand beside the model', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world(CALM.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
+  await lab.openWorld(CALM.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
   await lab.page.keyboard.press('n');
   const clients = lab.drawer('Clients');
   await expect(clients.getByRole('slider', { name: 'Think time' })).toBeVisible();

@@ -5,8 +5,7 @@ import { settle } from '../tools/pictures/settle.ts';
 import { CALM, expect, test, textOn } from './lab.ts';
 
 test('opened, zoomed and stepped through by keys; one selection in all views', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('arrival Accept');
   await page.keyboard.press('q');
   const diagram = page.getByRole('application', { name: 'Space–time diagram' });
@@ -44,8 +43,7 @@ test('a selected message lights its way in the list of events; a selected event 
   page,
 }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('in flight 1 Accept');
   await page.getByRole('radio', { name: 'All', exact: true }).click();
   const accept = (await lab.frame()).flights.find((f) => f.type === 'Accept')!;
@@ -65,7 +63,7 @@ test('a selected message lights its way in the list of events; a selected event 
 });
 
 test('is remembered, and on a phone it has a tab', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   await page.keyboard.press('q');
   await expect(page.getByRole('application', { name: 'Space–time diagram' })).toBeVisible();
   await page.reload();

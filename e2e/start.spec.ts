@@ -9,7 +9,7 @@ test('the cluster moves by itself when the page is loaded', async ({ lab }) => {
   await expect.poll(async () => (await lab.frame()).at).toBeGreaterThan(first.at);
 });
 
-test('the first screen shows a playing cluster, one thing to try, and nothing modal', async ({ lab, page }) => {
+test('the first screen shows a playing cluster, one thing to try, and nothing modal', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -58,7 +58,7 @@ test('a browser that is too old gets a sentence', async ({ page }) => {
   );
 });
 
-test('what the page names to be loaded first has at most 200 kB, compressed', () => {
+test('what the page names to be loaded first has at most 200 kB, compressed', { tag: '@smoke' }, () => {
   const built = new URL('../dist/', import.meta.url);
   const page = readFileSync(new URL('index.html', built), 'utf8');
   const named = [...page.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.(?:js|css))"/g)].map((m) => m[1]!);

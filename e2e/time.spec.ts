@@ -21,9 +21,8 @@ function longRun(): string {
   return writeTrace(run, new Map([[1, digests]]));
 }
 
-test('stepping back and coming forward again gives the same digest', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+test('stepping back and coming forward again gives the same digest', { tag: '@smoke' }, async ({ lab, page }) => {
+  await lab.openWorld(CALM);
   await lab.until('acknowledged 5');
   const tip = await lab.digest();
   for (let n = 0; n < 5; n++) {
@@ -42,8 +41,7 @@ test('stepping back and coming forward again gives the same digest', async ({ la
 });
 
 test('by message, commit, phase and landmark, forwards and back', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const sentence = async (): Promise<string> => (await lab.frame()).sentence;
   await lab.button('Step one message').click();
   await lab.settled();
@@ -71,7 +69,7 @@ test('by message, commit, phase and landmark, forwards and back', async ({ lab, 
 });
 
 test('a run of more than 100,000 events is scrubbed from end to end', async ({ lab, page }) => {
-  await lab.open();
+  await lab.openPaused();
   const choosing = page.waitForEvent('filechooser');
   await lab.button('Open a saved run').click();
   await (await choosing).setFiles({ name: 'long.synod.json', mimeType: 'application/json', buffer: Buffer.from(longRun()) });

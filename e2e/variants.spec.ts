@@ -4,8 +4,7 @@ import { expect, test } from './lab.ts';
 
 test('the lead is transferred from the menu, and quorums that do not intersect are called broken', async ({ lab }) => {
   const hands = new Hands(lab);
-  await lab.open();
-  await lab.world('title A witness\ncluster 3 seed=3 witnesses=1\ntimeout n1\nrun until acknowledged 4');
+  await lab.openWorld('title A witness\ncluster 3 seed=3 witnesses=1\ntimeout n1\nrun until acknowledged 4');
   await expect(lab.card(3)).toHaveAccessibleName(/n3, witness/);
 
   await lab.card(2).click({ button: 'right' });

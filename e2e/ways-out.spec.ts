@@ -16,8 +16,7 @@ async function deafenEngine(page: Page): Promise<(deaf: boolean) => Promise<void
 
 test('a run that does not open is saved as a file, a new one begins, and the file opens as the same run', async ({ lab, page }, info) => {
   const deafen = await deafenEngine(page);
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const before = await lab.digest();
@@ -44,8 +43,7 @@ test('a run that does not open is saved as a file, a new one begins, and the fil
 
 test('trying again opens the run as soon as it can be opened', async ({ lab, page }) => {
   const deafen = await deafenEngine(page);
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   const before = await lab.digest();
   await deafen(true);
   await page.reload();

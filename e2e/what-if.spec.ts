@@ -2,8 +2,7 @@
 import { CALM, expect, test } from './lab.ts';
 
 test('the same story with a window of one, side by side; opened again by its address', async ({ lab, page }) => {
-  await lab.open();
-  await lab.world(CALM);
+  await lab.openWorld(CALM);
   await lab.until('in flight 1 Accept');
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');

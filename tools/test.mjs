@@ -1,6 +1,6 @@
 // Runs one tier of checks and tests (docs/DEVELOPMENT.md). Continues after a failure, and ends with the line `N passed, N failed`.
 import { spawn } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { requireBrowser, VARIABLE as BROWSER_VARIABLE } from './browser.mjs';
@@ -11,11 +11,11 @@ import { install, requireNode, ROOT, run } from './setup.mjs';
 /** The arguments with which Vitest and Playwright select the tests of each tier. `quick` and `slow` do not overlap. */
 const TIERS = {
   quick: { unit: ['--tagsFilter', '!slow && !soak'], e2e: ['--project', 'chromium', '--grep', '@smoke'] },
-  slow: { unit: ['--tagsFilter', 'slow'], e2e: ['--project', 'chromium', '--grep-invert', '@smoke|@soak'] },
+  slow: { unit: ['--tagsFilter', 'slow', ...filesWithSlowTests()], e2e: ['--project', 'chromium', '--grep-invert', '@smoke|@soak'] },
   all: { unit: [], e2e: [] },
 };
 const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
-const TEST_STEPS = { 'unit tests': runUnitTests, build: () => countOne(buildIfStale()), journeys: runEndToEndTests };
+const TEST_STEPS = { build: () => countOne(buildIfStale()), 'unit tests': runUnitTests, journeys: runEndToEndTests };
 const STEP_NAMES = [...Object.keys(STATIC_CHECKS), ...Object.keys(TEST_STEPS)];
 
 requireNode();
@@ -28,12 +28,16 @@ const missingPrograms = [];
 const total = { passed: 0, failed: 0 };
 const startedAt = Date.now();
 
-// The static checks are mostly single-threaded, so they run side by side.
-await Promise.all(steps.filter((name) => name in STATIC_CHECKS).map((name) => runStep(name, () => runStaticCheck(STATIC_CHECKS[name]))));
-for (const name of steps.filter((name) => name in TEST_STEPS)) await runStep(name, TEST_STEPS[name]);
+// The static checks are mostly single-threaded, so they run in the background.
+const staticResults = steps.filter((name) => name in STATIC_CHECKS).map((name) => [name, runStaticCheck(STATIC_CHECKS[name])]);
+for (const name of steps.filter((name) => name in TEST_STEPS)) {
+  console.log(`\n— ${name}`);
+  record(name, await TEST_STEPS[name]());
+}
+for (const [name, result] of staticResults) record(name, await result);
 
 for (const message of missingPrograms) console.log(`\n${message}`);
-console.log(`\nThe tier "${tier}" took ${secondsSince(startedAt)} s.\n${total.passed} passed, ${total.failed} failed`);
+console.log(`\nThe tier "${tier}" took ${Math.round((Date.now() - startedAt) / 1000)} s.\n${total.passed} passed, ${total.failed} failed`);
 process.exit(total.failed > 0 || total.passed === 0 ? 1 : 0);
 
 function readArguments() {
@@ -52,11 +56,8 @@ function readArguments() {
   }
 }
 
-async function runStep(name, step) {
-  const stepStartedAt = Date.now();
-  console.log(`— ${name}`);
-  const { passed, failed } = await step();
-  console.log(`${name}: ${passed} passed, ${failed} failed (${secondsSince(stepStartedAt)} s)`);
+function record(name, { passed, failed }) {
+  console.log(`${name}: ${passed} passed, ${failed} failed`);
   total.passed += passed;
   total.failed += failed;
 }
@@ -67,6 +68,12 @@ async function runStaticCheck(command) {
   const [output, status] = await Promise.all([text(child.stdout), new Promise((resolve) => child.once('close', resolve))]);
   if (status !== 0) process.stdout.write(output);
   return countOne(status === 0);
+}
+
+/** Vitest must import a file to see its tags. Leaving out the files that never mention the tag saves most of that time. */
+function filesWithSlowTests() {
+  const paths = ['src', 'tools'].flatMap((top) => readdirSync(ROOT + top, { recursive: true }).map((path) => `${top}/${path}`));
+  return paths.filter((path) => /\.test\.tsx?$/.test(path) && /'slow'|\bslow:/.test(readFileSync(ROOT + path, 'utf8')));
 }
 
 function runUnitTests() {
@@ -99,8 +106,4 @@ function countReport(status, path, count) {
     console.error(`Cannot read the report of this step: ${error.message}`);
     return countOne(false);
   }
-}
-
-function secondsSince(time) {
-  return Math.round((Date.now() - time) / 1000);
 }

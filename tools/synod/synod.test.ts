@@ -196,7 +196,7 @@ describe('as a process', () => {
   const { synod } = useCommandLine();
 
   it('reads standard input and writes standard output', { tags: ['slow'] }, () => {
-    const text = readFileSync(at('a.synod'), 'utf8');
+    const { out: text } = synod(['run', 'world:leader-dies']);
     expect(synod(['show', '-'], text)).toMatchObject({ code: 0, out: expect.stringContaining('The leader dies') });
     const run = synod(['run', '-', '--out', '-'], 'title From a pipe\ncluster 3\nrun 300ms\n');
     expect(run).toMatchObject({ code: 0, out: expect.stringContaining('"title":"From a pipe"') });
