@@ -1,9 +1,9 @@
 // axe on every view in both themes; reduced motion, forced colours, and the presenter's sizes.
-import AxeBuilder from '@axe-core/playwright';
 import { READY_ASSIGNMENTS } from '../src/scenario/assignments.ts';
 import { writeAnswers } from '../src/state/answers.ts';
 import { handInOf } from '../src/worker/hand-in-testing.ts';
 import { assignmentOf } from '../src/worker/traces/assignment-of.ts';
+import { findViolations } from '../tools/axe.ts';
 import { settle } from '../tools/pictures/settle.ts';
 import { dropFiles } from './drop-files.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
@@ -26,19 +26,18 @@ const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-prac
 
 /** Both themes; `part`: what is looked at, where the rest of the page was looked at before. */
 async function noViolations(lab: Lab, part = 'html'): Promise<void> {
-  const found = await violations(lab, new AxeBuilder({ page: lab.page }).withTags(TAGS).include(part));
+  const found = await violations(lab, part, TAGS);
   // What another theme changes is colours.
   await turn(lab, 'dark');
-  found.push(...(await violations(lab, new AxeBuilder({ page: lab.page }).withRules(OF_COLOURS).include(part))));
+  found.push(...(await violations(lab, part, OF_COLOURS)));
   await turn(lab, 'light');
   expect(found).toEqual([]);
 }
 
-async function violations(lab: Lab, axe: AxeBuilder): Promise<string[]> {
+async function violations(lab: Lab, part: string, runOnly: readonly string[]): Promise<string[]> {
   const theme = await lab.page.locator('html').getAttribute('data-theme');
   await settle(lab.page); // what fades in has no contrast yet
-  // Legacy: without a page of its own for the report. There are no frames here.
-  const { violations } = await axe.setLegacyMode().analyze();
+  const violations = await findViolations(lab.page, part, runOnly);
   return violations.map(
     (v) =>
       `${v.id}, ${theme}: ${v.nodes

@@ -98,30 +98,34 @@ async function grade(challenge: string, traces: readonly string[]): Promise<{ re
   });
 }
 
-test('a run is prepared, sent, opened elsewhere, acted in, handed in; twenty are graded at once', async ({ lab, browser }) => {
-  const link = await prepare(lab);
-  const right = await student(browser, link, 'S. Right', solves);
-  const wrong = await student(browser, link, 'S. Wrong', watches);
-  const folder = await mkdtemp(join(tmpdir(), 'synod-class-'));
-  try {
-    const challenge = join(folder, 'challenge.txt');
-    await writeFile(challenge, CHALLENGE);
-    const handedIn = Array.from({ length: CLASS }, (_, i) => {
-      const solved = i % 3 !== 0;
-      const text = solved ? right.replace('"S. Right"', `"Student ${i}"`) : wrong.replace('"S. Wrong"', `"Student ${i}"`);
-      return { file: join(folder, `${i}.synod`), author: `Student ${i}`, text: i === 7 ? text.slice(0, -200) : text, solved };
-    });
-    for (const { file, text } of handedIn) await writeFile(file, text);
-    const { code, said } = await grade(
-      challenge,
-      handedIn.map((h) => h.file),
-    );
-    expect(code).toBe(1);
-    expect(said.challenge).toBe('Mend the gap, and bring n5 back');
-    expect(said.grades.map((g) => g.verdict)).toEqual(handedIn.map((h, i) => (i === 7 ? 'refused' : h.solved ? 'passed' : 'failed')));
-    expect(said.grades[1]).toMatchObject({ author: 'Student 1', acts: 1 });
-    expect(said.grades[0]!.why).toContain('applied 9 everywhere');
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-});
+test(
+  'a run is prepared, sent, opened elsewhere, acted in, handed in; twenty are graded at once',
+  { tag: '@soak' },
+  async ({ lab, browser }) => {
+    const link = await prepare(lab);
+    const right = await student(browser, link, 'S. Right', solves);
+    const wrong = await student(browser, link, 'S. Wrong', watches);
+    const folder = await mkdtemp(join(tmpdir(), 'synod-class-'));
+    try {
+      const challenge = join(folder, 'challenge.txt');
+      await writeFile(challenge, CHALLENGE);
+      const handedIn = Array.from({ length: CLASS }, (_, i) => {
+        const solved = i % 3 !== 0;
+        const text = solved ? right.replace('"S. Right"', `"Student ${i}"`) : wrong.replace('"S. Wrong"', `"Student ${i}"`);
+        return { file: join(folder, `${i}.synod`), author: `Student ${i}`, text: i === 7 ? text.slice(0, -200) : text, solved };
+      });
+      for (const { file, text } of handedIn) await writeFile(file, text);
+      const { code, said } = await grade(
+        challenge,
+        handedIn.map((h) => h.file),
+      );
+      expect(code).toBe(1);
+      expect(said.challenge).toBe('Mend the gap, and bring n5 back');
+      expect(said.grades.map((g) => g.verdict)).toEqual(handedIn.map((h, i) => (i === 7 ? 'refused' : h.solved ? 'passed' : 'failed')));
+      expect(said.grades[1]).toMatchObject({ author: 'Student 1', acts: 1 });
+      expect(said.grades[0]!.why).toContain('applied 9 everywhere');
+    } finally {
+      await rm(folder, { recursive: true });
+    }
+  },
+);

@@ -18,28 +18,32 @@ async function follow(lab: Lab, link: string): Promise<void> {
   await lab.page.goto(link);
 }
 
-test('one press answers whether the leader should be in the middle; link and command line repeat it', async ({ lab, page }) => {
-  await lab.openPaused();
-  await lab.button('Compare regions and protocols').click();
-  const dialog = page.getByRole('dialog', { name: 'Compare' });
-  const answer = dialog.getByRole('status');
-  await expect(answer).toContainText('Partly. A leader in the middle, East US, commits in');
+test(
+  'one press answers whether the leader should be in the middle; link and command line repeat it',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    await lab.openPaused();
+    await lab.button('Compare regions and protocols').click();
+    const dialog = page.getByRole('dialog', { name: 'Compare' });
+    const answer = dialog.getByRole('status');
+    await expect(answer).toContainText('Partly. A leader in the middle, East US, commits in');
 
-  await dialog.getByRole('radio', { name: 'n3' }).click();
-  await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
-  await expect(answer).toContainText('A leader in the middle, West US,');
-  const said = await answer.innerText();
-  const link = await copied(lab, dialog.getByRole('button', { name: 'Copy a link' }));
-  await follow(lab, link);
-  await expect(answer).toHaveText(said);
-  const saving = page.waitForEvent('download');
-  await dialog.getByRole('button', { name: 'Save as Markdown' }).click();
-  expect(comparisonText(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
+    await dialog.getByRole('radio', { name: 'n3' }).click();
+    await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
+    await expect(answer).toContainText('A leader in the middle, West US,');
+    const said = await answer.innerText();
+    const link = await copied(lab, dialog.getByRole('button', { name: 'Copy a link' }));
+    await follow(lab, link);
+    await expect(answer).toHaveText(said);
+    const saving = page.waitForEvent('download');
+    await dialog.getByRole('button', { name: 'Save as Markdown' }).click();
+    expect(comparisonText(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
 
-  await dialog.getByRole('button', { name: 'Open the run “Leader in Japan East: Raft, seed 1”' }).click();
-  await expect(page.locator('[data-tag-of="3"]')).toContainText('Japan East');
-  await expect(lab.card(3)).toHaveAttribute('data-role', 'leader');
-});
+    await dialog.getByRole('button', { name: 'Open the run “Leader in Japan East: Raft, seed 1”' }).click();
+    await expect(page.locator('[data-tag-of="3"]')).toContainText('Japan East');
+    await expect(lab.card(3)).toHaveAttribute('data-role', 'leader');
+  },
+);
 
 test('the key opens the costs of the protocols; words and rules are a tab away', async ({ lab, page }) => {
   await lab.openWorld(CALM);

@@ -104,7 +104,7 @@ test('Checks: each is listed with how often it was tried; a broken world stops a
   await expect(lab.button('Play')).toBeVisible();
 });
 
-test('Worlds: all are listed, and one of each group is opened, stands, and is played', async ({ lab, page }) => {
+test('Worlds: all are listed, and one of each group is opened, stands, and is played', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Worlds');
   expect(WORLDS.length).toBeGreaterThanOrEqual(8);

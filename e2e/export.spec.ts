@@ -129,7 +129,7 @@ test('a picture for each message, with its sentence; too many are refused with t
   );
 });
 
-test('a film as WebM and as GIF is as long as was said, picture by picture', async ({ lab, page }) => {
+test('a film as WebM and as GIF is as long as was said, picture by picture', { tag: '@soak' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   await choose(dialog, 'Film');
@@ -205,7 +205,7 @@ test('every text, and the page that stands alone', async ({ lab }) => {
   expect(page.bytes.toString('utf8')).toContain(`data-event="${event}"`);
 });
 
-test('a long export says how far it is, goes on while the dialog is closed, and is cancelled', async ({ lab, page }) => {
+test('a long export says how far it is, goes on while the dialog is closed, and is cancelled', { tag: '@soak' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.synod.runUntil('acknowledged 400'));

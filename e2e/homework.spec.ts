@@ -134,7 +134,7 @@ async function graded(assignment: string, zip: Uint8Array): Promise<Grades> {
   }
 }
 
-test('an assignment is made, solved by three students, and graded from a ZIP', { tag: '@smoke' }, async ({ lab, page, browser }) => {
+test('an assignment is made, solved by three students, and graded from a ZIP', async ({ lab, page, browser }) => {
   await lab.openPaused();
   const { event } = await lab.digest();
   await lab.until('no-op 8'); // a future that the assignment must not give away
@@ -191,4 +191,13 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
     ['Ben Müller', 'failed'],
     ['Cem Kaya', 'passed'],
   ]);
+});
+
+test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@smoke' }, async ({ lab, page }) => {
+  await lab.openPaused();
+  const zip = await readFile(new URL('../tools/synod/testdata/grading/moodle-docx-first-stored.zip', import.meta.url));
+  await dropFiles(page, [['Homework 1.zip', zip]]);
+  const table = page.getByRole('dialog', { name: 'Grade hand-ins' });
+  await expect(table.getByText('3 hand-ins: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
+  await expect(table.getByRole('row', { name: 'Cy Probe' })).toContainText('shot.pdf is a PDF');
 });

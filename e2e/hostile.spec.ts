@@ -20,7 +20,7 @@ async function bring(lab: Lab, name: string, buffer: Buffer): Promise<string> {
   return (await notice.textContent()) ?? '';
 }
 
-test('hostile files are refused by the page, and the open run stands where it stood', async ({ lab, page }) => {
+test('hostile files are refused by the page, and the open run stands where it stood', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();

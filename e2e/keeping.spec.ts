@@ -58,7 +58,7 @@ test('an engine that is killed is started again from the stored run', async ({ l
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(before.event);
 });
 
-test('an engine that dies by itself is noticed, started again, and the page says so', async ({ lab, page }) => {
+test('an engine that dies by itself is noticed, started again, and the page says so', { tag: '@soak' }, async ({ lab, page }) => {
   // A hold on the page's worker, so that it can be ended behind the page's back; the page must find out by itself.
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage;

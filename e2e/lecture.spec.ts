@@ -213,7 +213,7 @@ test('one screen; pointing moves nothing; one press takes back one step of any k
   });
 });
 
-test('a lesson is given as a lecture, though it has several runs', async ({ lab, page }) => {
+test('a lesson is given as a lecture, though it has several runs', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open('#lesson=majority');
   await page.getByRole('region', { name: 'One of three is down' }).waitFor();
   const desk = page.getByRole('region', { name: 'Lecture', exact: true });
@@ -270,7 +270,7 @@ test('a lesson is given as a lecture, though it has several runs', async ({ lab,
   });
 });
 
-test('slides and a film come from the cues, with their questions', async ({ lab, page }) => {
+test('slides and a film come from the cues, with their questions', { tag: '@soak' }, async ({ lab, page }) => {
   await prepare(lab);
   const exported = async (): Promise<{ readonly name: string; readonly bytes: Buffer }> => {
     const downloading = page.waitForEvent('download');

@@ -16,7 +16,7 @@ const stability = courseLesson('stability');
 /** Where somebody begins who knows nothing yet. */
 const FIRST_THREE = LESSONS.slice(0, 3);
 
-test('a beginner does the first three lessons, and is asked again what was missed', async ({ lab, page }) => {
+test('a beginner does the first three lessons, and is asked again what was missed', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open();
   await page.getByRole('group', { name: 'Where to start' }).getByRole('button', { name: 'Start here' }).click();
   const player = page.locator('[data-part="lesson"]');
@@ -116,7 +116,7 @@ async function reload(lab: Lab): Promise<void> {
   await lab.ready();
 }
 
-test('a lesson left at a stop, or on the way, is gone on with after the page is loaded again', async ({ lab, page }) => {
+test('a lesson left at a stop, or on the way, is gone on with after the page is loaded again', { tag: '@soak' }, async ({ lab, page }) => {
   const player = await begin(lab, lesson);
   await player.locator('.lesson-option').first().click();
   await isAt(lab, player, lesson, 1);
@@ -151,44 +151,45 @@ test('a stop is found though its moment has passed: skipped just then, or gone o
   await isAt(lab, player, stability, 2);
 });
 
-test('a lesson whose run a check stops shows what it found, goes on past it, and tells the story anew by the rules', async ({
-  lab,
-  page,
-}) => {
-  const player = await begin(lab, phantom);
-  const bands = page.getByRole('region', { name: 'State of the run' });
-  await expect(bands).toContainText('Broken on purpose: this is not Paxos.');
-  await pass(player, phantom, 0, true);
-  const found = player.getByRole('region', { name: 'I9 does not hold' });
-  await expect(found).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
-  await expect(bands).toContainText('That is what the lesson is here to show.');
-  await expect(lab.button('Go on anyway')).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
-  const stopped = await lab.digest();
+test(
+  'a lesson whose run a check stops shows what it found, goes on past it, and tells the story anew by the rules',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    const player = await begin(lab, phantom);
+    const bands = page.getByRole('region', { name: 'State of the run' });
+    await expect(bands).toContainText('Broken on purpose: this is not Paxos.');
+    await pass(player, phantom, 0, true);
+    const found = player.getByRole('region', { name: 'I9 does not hold' });
+    await expect(found).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
+    await expect(bands).toContainText('That is what the lesson is here to show.');
+    await expect(lab.button('Go on anyway')).toHaveCount(0);
+    await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
+    const stopped = await lab.digest();
 
-  // Another moment, and back; loaded again.
-  await page.keyboard.press('ArrowLeft');
-  await expect(found).toHaveCount(0);
-  await player.getByRole('button', { name: 'Back to the stop' }).click();
-  await expect(found).toBeVisible();
-  await reload(lab);
-  await expect(found).toBeVisible();
-  expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
+    // Another moment, and back; loaded again.
+    await page.keyboard.press('ArrowLeft');
+    await expect(found).toHaveCount(0);
+    await player.getByRole('button', { name: 'Back to the stop' }).click();
+    await expect(found).toBeVisible();
+    await reload(lab);
+    await expect(found).toBeVisible();
+    expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
 
-  // Past it; what the lesson did is undone, and the lesson comes back to its stop.
-  await pass(player, phantom, 1, true);
-  await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
-  await expect(bands).toContainText('I9 did not hold');
-  const told = await lab.digest();
-  await page.keyboard.press('Control+z');
-  await expect(player).toContainText('This run is your own now.');
-  await player.getByRole('button', { name: 'Back to the stop' }).click();
-  await expect.poll(() => lab.digest()).toMatchObject({ event: told.event, digest: told.digest });
+    // Past it; what the lesson did is undone, and the lesson comes back to its stop.
+    await pass(player, phantom, 1, true);
+    await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
+    await expect(bands).toContainText('I9 did not hold');
+    const told = await lab.digest();
+    await page.keyboard.press('Control+z');
+    await expect(player).toContainText('This run is your own now.');
+    await player.getByRole('button', { name: 'Back to the stop' }).click();
+    await expect.poll(() => lab.digest()).toMatchObject({ event: told.event, digest: told.digest });
 
-  for (const i of phantom.stops.keys()) {
-    if (i >= 2) await pass(player, phantom, i, true);
-    if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
-  }
-  await expect(bands).not.toContainText('Broken on purpose');
-  await expect(textOn(page, 'checks hold')).toBeVisible();
-});
+    for (const i of phantom.stops.keys()) {
+      if (i >= 2) await pass(player, phantom, i, true);
+      if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
+    }
+    await expect(bands).not.toContainText('Broken on purpose');
+    await expect(textOn(page, 'checks hold')).toBeVisible();
+  },
+);

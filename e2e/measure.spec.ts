@@ -50,29 +50,33 @@ async function saved(dialog: Locator): Promise<string> {
   return readFile(await (await downloading).path(), 'utf8');
 }
 
-test('a question with one press; stopped, its values stay; asked again, they stand beside the next', async ({ lab, page }) => {
-  const dialog = await openMeasure(lab);
-  const hands = new Hands(lab);
-  await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
-  await page.keyboard.press('Control+a');
-  await page.keyboard.type('120000');
-  // The unsafe policies answer so much that two minutes of them take a while.
-  await hands.press(dialog.getByRole('button', { name: /^Group commit/ }));
-  await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
-  await hands.press(dialog.getByRole('button', { name: 'Stop' }));
-  await expect(dialog.getByRole('status')).toContainText(/^Stopped: [1-3] of 4 values are measured\.$/);
-  await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
-  await page.keyboard.press('Control+a');
-  await page.keyboard.type('500');
-  await hands.press(dialog.getByRole('button', { name: /^Nodes/ }));
-  await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
-  await hands.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'as in the run');
-  await hands.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
-  await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
-  await expect(dialog.getByText(`Faint, the sweep before, with Clients ${BUSY.clients}`)).toBeVisible();
-  expect((await lab.run()).title).toBe('A calm cluster');
-  expect(DEFAULT_CONFIG.clients).toBe((await lab.frame()).config.clients);
-});
+test(
+  'a question with one press; stopped, its values stay; asked again, they stand beside the next',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    const dialog = await openMeasure(lab);
+    const hands = new Hands(lab);
+    await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type('120000');
+    // The unsafe policies answer so much that two minutes of them take a while.
+    await hands.press(dialog.getByRole('button', { name: /^Group commit/ }));
+    await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
+    await hands.press(dialog.getByRole('button', { name: 'Stop' }));
+    await expect(dialog.getByRole('status')).toContainText(/^Stopped: [1-3] of 4 values are measured\.$/);
+    await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type('500');
+    await hands.press(dialog.getByRole('button', { name: /^Nodes/ }));
+    await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
+    await hands.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'as in the run');
+    await hands.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
+    await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
+    await expect(dialog.getByText(`Faint, the sweep before, with Clients ${BUSY.clients}`)).toBeVisible();
+    expect((await lab.run()).title).toBe('A calm cluster');
+    expect(DEFAULT_CONFIG.clients).toBe((await lab.frame()).config.clients);
+  },
+);
 
 test('the run over time: the arrows go bin by bin to moments of the run, and a table says the same', async ({ lab }) => {
   await lab.openWorld(CALM);

@@ -74,26 +74,27 @@ test('a site that moved is followed; what the old address keeps stays within rea
   }
 });
 
-test('a server that never answers, stops halfway, hangs up or is out of order: what is kept opens after seconds', async ({
-  page,
-  site,
-}) => {
-  await open(page, site);
-  await kept(page);
-  const manners: Readonly<Record<string, Manner>> = {
-    'never answers': () => true,
-    'stops halfway': (_request, response) => response.writeHead(200, { 'content-length': '1000' }).write('<!doctype html>') || true,
-    'hangs up': (request) => Boolean(request.socket.destroy()),
-    'is out of order': (_request, response) => Boolean(response.writeHead(503).end('Back soon.')),
-  };
-  for (const [manner, act] of Object.entries(manners)) {
-    site.manner = act;
+test(
+  'a server that never answers, stops halfway, hangs up or is out of order: what is kept opens after seconds',
+  { tag: '@soak' },
+  async ({ page, site }) => {
     await open(page, site);
-    expect(await page.evaluate(() => document.documentElement.dataset['refusal']), manner).toBeUndefined();
-  }
-});
+    await kept(page);
+    const manners: Readonly<Record<string, Manner>> = {
+      'never answers': () => true,
+      'stops halfway': (_request, response) => response.writeHead(200, { 'content-length': '1000' }).write('<!doctype html>') || true,
+      'hangs up': (request) => Boolean(request.socket.destroy()),
+      'is out of order': (_request, response) => Boolean(response.writeHead(503).end('Back soon.')),
+    };
+    for (const [manner, act] of Object.entries(manners)) {
+      site.manner = act;
+      await open(page, site);
+      expect(await page.evaluate(() => document.documentElement.dataset['refusal']), manner).toBeUndefined();
+    }
+  },
+);
 
-test('a slow server: the page does not wait for it, and has its new build the next time', async ({ page, site }) => {
+test('a slow server: the page does not wait for it, and has its new build the next time', { tag: '@soak' }, async ({ page, site }) => {
   await open(page, site);
   await kept(page);
   site.files = smallBuild('2');

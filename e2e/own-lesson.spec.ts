@@ -95,7 +95,7 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
   });
 });
 
-test('a file with mistakes opens with them; a run with bookmarks becomes a lesson that plays', async ({ lab, page }) => {
+test('a file with mistakes opens with them; a run with bookmarks becomes a lesson that plays', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   await drop(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
   await expect(lab.notice('broken.md has a mistake')).toContainText('Line 7:');

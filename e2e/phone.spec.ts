@@ -72,44 +72,48 @@ function sizeOf(screen: string): { width: number; height: number } {
   return { width, height };
 }
 
-test('on every phone and tablet nothing overlaps, nothing is cut off, and all of it can be read and touched', async ({ lab, page }) => {
-  await lab.open();
-  const look = async (what: string, screens = SCREENS): Promise<void> => {
-    for (const screen of screens) {
-      await page.setViewportSize(sizeOf(screen));
-      await expect(page.locator('.stage-picture')).toBeVisible();
-      // The parts of another layout are loaded and measured a moment later.
-      await expect.poll(() => faults(page), `${what}, ${screen}`).toEqual([]);
+test(
+  'on every phone and tablet nothing overlaps, nothing is cut off, and all of it can be read and touched',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    await lab.open();
+    const look = async (what: string, screens = SCREENS): Promise<void> => {
+      for (const screen of screens) {
+        await page.setViewportSize(sizeOf(screen));
+        await expect(page.locator('.stage-picture')).toBeVisible();
+        // The parts of another layout are loaded and measured a moment later.
+        await expect.poll(() => faults(page), `${what}, ${screen}`).toEqual([]);
+      }
+    };
+    for (const nodes of [3, 5, 6, 8, 9]) {
+      await lab.world(`title ${nodes} nodes\ncluster ${nodes} seed=3 clients=3\ntimeout n1\nrun until leader n1\nrun until acknowledged 4`);
+      await look(`${nodes} nodes`);
     }
-  };
-  for (const nodes of [3, 5, 6, 8, 9]) {
-    await lab.world(`title ${nodes} nodes\ncluster ${nodes} seed=3 clients=3\ntimeout n1\nrun until leader n1\nrun until acknowledged 4`);
-    await look(`${nodes} nodes`);
-  }
-  await page.goto('#lesson=leader-dies');
-  await expect(page.locator('.lesson-body h2')).toBeVisible();
-  await look('a lesson');
-  await page.goto('#lesson=phantom');
-  await expect(page.getByRole('heading', { name: 'A leader that answers too early' })).toBeVisible();
-  await look('a lesson under a band', SMALLEST);
-  await page.locator('.lesson-option').first().tap();
-  await expect(page.locator('.lesson-reply')).toBeVisible();
-  await page.getByRole('tab', { name: 'Cluster' }).tap();
-  await look('its second stop, with more buttons', SMALLEST);
-  await lab.world(CALM);
-  await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
-  await lab.settled();
-  await look('the past', ['390x844', '375x667']);
-  await page.keyboard.press('x');
-  await expect(lab.notice('A new branch begins here')).toBeVisible();
-  await look('a notice', SMALLEST);
-  await page.getByRole('tab', { name: 'Events' }).tap();
-  await page.getByRole('button', { name: /Topics/ }).tap();
-  await look('events and their topics', SMALLEST);
-  await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
-  await expect(page.getByRole('switch').first()).toBeVisible();
-  await look('controls', SMALLEST);
-});
+    await page.goto('#lesson=leader-dies');
+    await expect(page.locator('.lesson-body h2')).toBeVisible();
+    await look('a lesson');
+    await page.goto('#lesson=phantom');
+    await expect(page.getByRole('heading', { name: 'A leader that answers too early' })).toBeVisible();
+    await look('a lesson under a band', SMALLEST);
+    await page.locator('.lesson-option').first().tap();
+    await expect(page.locator('.lesson-reply')).toBeVisible();
+    await page.getByRole('tab', { name: 'Cluster' }).tap();
+    await look('its second stop, with more buttons', SMALLEST);
+    await lab.world(CALM);
+    await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
+    await lab.settled();
+    await look('the past', ['390x844', '375x667']);
+    await page.keyboard.press('x');
+    await expect(lab.notice('A new branch begins here')).toBeVisible();
+    await look('a notice', SMALLEST);
+    await page.getByRole('tab', { name: 'Events' }).tap();
+    await page.getByRole('button', { name: /Topics/ }).tap();
+    await look('events and their topics', SMALLEST);
+    await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
+    await expect(page.getByRole('switch').first()).toBeVisible();
+    await look('controls', SMALLEST);
+  },
+);
 
 test('What if shows nine nodes together with their time, upright and sideways', async ({ lab, page }) => {
   await lab.openWorld(CALM.replace('cluster 3', 'cluster 9'));

@@ -25,7 +25,6 @@ export const STEP_MILLIS = 120_000;
 export default defineConfig({
   testDir: '.',
   outputDir: '../test-results/journeys',
-  fullyParallel: true,
   // A playing page keeps about two cores busy.
   workers: Math.max(2, Math.floor(availableParallelism() / 2)),
   retries: 0,
@@ -43,7 +42,7 @@ export default defineConfig({
     serviceWorkers: 'block',
   },
   projects: [
-    { name: 'chromium', testIgnore: Object.values(OTHERS).map((other) => other.journeys) },
+    { name: 'chromium', fullyParallel: true, testIgnore: Object.values(OTHERS).map((other) => other.journeys) },
     ...Object.entries(OTHERS).flatMap(([name, { journeys }]) => (findOther(name) === null ? [] : [{ name, testMatch: journeys }])),
   ],
   webServer: [

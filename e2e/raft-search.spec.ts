@@ -1,7 +1,7 @@
 // The search and the explorer in a run of Raft: what they find is told in Raft's words, and plays up to the failed check.
 import { expect, test } from './lab.ts';
 
-test('the explorer and the search each show two leaders in one term when servers vote twice', async ({ lab, page }) => {
+test('the explorer and the search each show two leaders in one term when servers vote twice', { tag: '@soak' }, async ({ lab, page }) => {
   const playsToViolation = async (): Promise<void> => {
     await expect.poll(async () => (await lab.frame()).violation?.invariant).toBe('R1');
   };

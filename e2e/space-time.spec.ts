@@ -1,6 +1,6 @@
 // The space–time diagram by keyboard: opened, zoomed, an event selected and its moment shown; the selection is the same in the event list, and a
 // message’s on the stage. And its accessibility.
-import AxeBuilder from '@axe-core/playwright';
+import { findViolations } from '../tools/axe.ts';
 import { settle } from '../tools/pictures/settle.ts';
 import { CALM, expect, test, textOn } from './lab.ts';
 
@@ -32,7 +32,7 @@ test('opened, zoomed and stepped through by keys; one selection in all views', a
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
     await expect(said).toContainText('sent at', { timeout: 1_000 });
   }).toPass();
-  const { violations } = await new AxeBuilder({ page }).include('[data-part="log"]').analyze();
+  const violations = await findViolations(page, '[data-part="log"]');
   expect(violations.map((v) => v.id)).toEqual([]);
   await page.keyboard.press('q');
   await expect(lab.cell(0, 1)).toBeVisible();

@@ -68,7 +68,7 @@ test('by message, commit, phase and landmark, forwards and back', async ({ lab, 
   expect(await sentence()).not.toBe('');
 });
 
-test('a run of more than 100,000 events is scrubbed from end to end', async ({ lab, page }) => {
+test('a run of more than 100,000 events is scrubbed from end to end', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const choosing = page.waitForEvent('filechooser');
   await lab.button('Open a saved run').click();

@@ -25,7 +25,7 @@ describe('what can still happen', () => {
     ]);
   });
 
-  it('is settled where a majority has voted: the other command cannot be chosen any more', { tags: ['slow'] }, () => {
+  it('is settled where a majority has voted: the other command cannot be chosen any more', { tags: ['soak'] }, () => {
     const settled = `cluster 3 clients=0 window=1 alpha=1
 timeout n1
 run until leader n1
@@ -55,7 +55,7 @@ command x=2 to n1`;
     ['a candidate that may crash', `cluster 3 clients=0\ntimeout n1\nrun until promised 1.n1 on n2`, { crashes: 1 }],
     ['a vote, and another candidate', BROKEN['own-value']!.scenario, { candidacies: 1 }],
     ['the same with rule L3 off', BROKEN['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'), { candidacies: 1 }],
-  ])('comes out the same without reductions: %s', { tags: ['slow'] }, (_, scenario, bounds) => {
+  ])('comes out the same without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
     const opened = openScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;

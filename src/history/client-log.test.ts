@@ -45,7 +45,7 @@ describe('what the clients saw', () => {
     expect(judged(t)).toEqual(whole);
   });
 
-  it('begins in the middle of a long run, and says what came before', { tags: ['slow'] }, () => {
+  it('begins in the middle of a long run, and says what came before', { tags: ['soak'] }, () => {
     const t = lived({ config: { ...config, thinkMicros: 0 } }, 420_000);
     const { acknowledged } = t.live.counters;
     expect(acknowledged).toBeGreaterThan(MAX_OPERATIONS);

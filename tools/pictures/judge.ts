@@ -1,8 +1,8 @@
 // What a machine can see in a page: text that is cut, that covers other text, that lies outside the window or is too small for a lecture hall; and
 // what axe finds of contrast and of what cannot be scrolled by keys. Everything else is for eyes.
-import AxeBuilder from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { faults } from '../../e2e/fits.ts';
+import { findViolations } from '../axe.ts';
 import { PHONES, type Form } from './forms.ts';
 
 /** At 1920 × 1080. */
@@ -17,7 +17,7 @@ export async function judge(page: Page, form: Form): Promise<string[]> {
   const seen = await page.evaluate(lookAtText, form.screen === 'hall' ? SMALLEST_IN_HALL : 0);
   if (PHONES.includes(form.screen)) seen.push(...(await faults(page)));
   if (!FOR_AXE.includes(form.name)) return seen;
-  const { violations } = await new AxeBuilder({ page }).withRules(RULES).analyze();
+  const violations = await findViolations(page, 'html', RULES);
   return [...seen, ...violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(' ')} ${n.any[0]?.message ?? ''}`.trim()))];
 }
 

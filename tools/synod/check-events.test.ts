@@ -20,7 +20,7 @@ describe('clean runs', () => {
       for (const seed of seeds) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
     });
 
-  it('of the ready worlds pass, but for those that break a rule on purpose', { tags: ['slow'] }, () => {
+  it('of the ready worlds pass, but for those that break a rule on purpose', { tags: ['soak'] }, () => {
     const broken: Record<string, readonly string[]> = {};
     for (const w of WORLDS) {
       const opened = openScenario(w.text);

@@ -1,0 +1,16 @@
+// Runs the axe accessibility checker in a page. The library is injected once per document, because parsing it costs more than most checks.
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import type { Page } from '@playwright/test';
+import type axe from 'axe-core';
+
+declare const window: { readonly axe?: typeof axe };
+
+const AXE_SCRIPT = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+
+/** Checks the elements that match `selector`. `runOnly` lists rule IDs or tags; the default is every rule that axe enables. */
+export async function findViolations(page: Page, selector: string, runOnly?: readonly string[]): Promise<axe.Result[]> {
+  if (await page.evaluate(() => window.axe === undefined)) await page.evaluate(await readFile(AXE_SCRIPT, 'utf8'));
+  const options: axe.RunOptions = { resultTypes: ['violations'], ...(runOnly === undefined ? {} : { runOnly: [...runOnly] }) };
+  return page.evaluate(async ({ selector, options }) => (await window.axe!.run(selector, options)).violations, { selector, options });
+}
