@@ -8,19 +8,8 @@ import { settle } from '../tools/pictures/settle.ts';
 import { dropFiles } from './drop-files.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
-const DRAWERS = [
-  'Lessons',
-  'Worlds',
-  'Cluster',
-  'Network',
-  'Disks',
-  'Clients',
-  'Checks',
-  'Numbers',
-  'This run',
-  'My runs',
-  'Help',
-] as const;
+const DRAWERS = ['Lessons', 'Disks', 'My runs'];
+const SOAK_DRAWERS = ['Worlds', 'Cluster', 'Network', 'Clients', 'Checks', 'Numbers', 'This run', 'Help'];
 const OF_COLOURS = ['color-contrast', 'link-in-text-block'];
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
@@ -107,15 +96,23 @@ test('the tree of branches, and two compared', async ({ lab, page }) => {
   await noViolations(lab, '[role="dialog"]');
 });
 
-test('each drawer', async ({ lab, page }) => {
+for (const { names, tag } of [
+  { names: DRAWERS, tag: [] },
+  { names: SOAK_DRAWERS, tag: ['@soak'] },
+])
+  test(`the drawers ${names.join(', ')}`, { tag }, async ({ lab, page }) => {
+    await lab.openWorld(CALM);
+    for (const name of names)
+      await test.step(name, async () => {
+        const drawer = await lab.openDrawer(name);
+        await expect(drawer).toBeVisible();
+        await noViolations(lab, '.drawer');
+        await page.keyboard.press('Escape');
+      });
+  });
+
+test('the drawer Find a violation', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(CALM);
-  for (const name of DRAWERS)
-    await test.step(name, async () => {
-      const drawer = await lab.openDrawer(name);
-      await expect(drawer).toBeVisible();
-      await noViolations(lab, '.drawer');
-      await page.keyboard.press('Escape');
-    });
   await page.keyboard.press('v');
   await expect(lab.drawer('Find a violation').getByRole('combobox')).toBeVisible();
   await noViolations(lab, '.drawer');

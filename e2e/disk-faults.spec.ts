@@ -37,17 +37,21 @@ test('a disk is filled and freed, stalled, and its node crashed at a write', asy
   });
 });
 
-test('a record in the middle is damaged: the node takes no part, and rejoins under a new identity', async ({ lab, page }) => {
-  const hands = new Hands(lab);
-  await lab.open();
-  await hands.world('A damaged record');
-  await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
-  await page.keyboard.press('3');
-  const details = page.locator('[data-part="inspector"]');
-  await expect(details).toContainText(/record \d+ of its log is damaged/);
-  await expect(details.getByRole('table')).toContainText(/vote|promise/i);
-  await rejoin(hands, lab, 3);
-});
+test(
+  'a record in the middle is damaged: the node takes no part, and rejoins under a new identity',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    const hands = new Hands(lab);
+    await lab.open();
+    await hands.world('A damaged record');
+    await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
+    await page.keyboard.press('3');
+    const details = page.locator('[data-part="inspector"]');
+    await expect(details).toContainText(/record \d+ of its log is damaged/);
+    await expect(details.getByRole('table')).toContainText(/vote|promise/i);
+    await rejoin(hands, lab, 3);
+  },
+);
 
 test('a lost disk is told by D8; the node rejoins under a new identity, is taught, and votes', async ({ lab }) => {
   const hands = new Hands(lab);
@@ -76,34 +80,38 @@ async function rejoin(hands: Hands, lab: Lab, node: number): Promise<void> {
   await expect(lab.card(6)).toHaveAccessibleName(/n6, follower/);
 }
 
-test('a torn tail is cut at the restart; damage by hand is found; a failed battery is caught by I4', async ({ lab, page }) => {
-  const hands = new Hands(lab);
-  await lab.open();
-  await hands.world('A torn tail');
-  await page.keyboard.press('3');
-  await page.keyboard.press('r');
-  await expect(lab.card(3)).toHaveAttribute('data-status', 'up');
-  await page.keyboard.press('Escape');
-  await expect(lab.event(/torn/).first()).toBeVisible();
+test(
+  'a torn tail is cut at the restart; damage by hand is found; a failed battery is caught by I4',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    const hands = new Hands(lab);
+    await lab.open();
+    await hands.world('A torn tail');
+    await page.keyboard.press('3');
+    await page.keyboard.press('r');
+    await expect(lab.card(3)).toHaveAttribute('data-status', 'up');
+    await page.keyboard.press('Escape');
+    await expect(lab.event(/torn/).first()).toBeVisible();
 
-  const drawer = await hands.drawer(5, 'Disks');
-  await hands.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n3');
-  const faults = drawer.getByRole('list', { name: 'Faults of the disk of n3' });
-  await hands.press(faults.getByRole('button', { name: 'Crash', exact: true }));
-  await hands.select(faults.getByRole('combobox', { name: 'Which record' }), /^3: /);
-  await hands.press(faults.getByRole('button', { name: 'Damage it' }));
-  await hands.press(faults.getByRole('button', { name: 'Restart' }));
-  await expect(lab.card(3)).toHaveAccessibleName(/record 3 of its log is damaged/);
+    const drawer = await hands.drawer(5, 'Disks');
+    await hands.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n3');
+    const faults = drawer.getByRole('list', { name: 'Faults of the disk of n3' });
+    await hands.press(faults.getByRole('button', { name: 'Crash', exact: true }));
+    await hands.select(faults.getByRole('combobox', { name: 'Which record' }), /^3: /);
+    await hands.press(faults.getByRole('button', { name: 'Damage it' }));
+    await hands.press(faults.getByRole('button', { name: 'Restart' }));
+    await expect(lab.card(3)).toHaveAccessibleName(/record 3 of its log is damaged/);
 
-  await hands.closeDrawer();
-  await hands.world('Disk: battery-backed cache');
-  const disks = await hands.drawer(5, 'Disks');
-  await hands.choose(disks.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
-  await hands.press(disks.getByRole('button', { name: 'Fail battery' }));
-  await expect(lab.card(2)).toHaveAccessibleName(/battery behind its cache has failed/);
-  await hands.press(disks.getByRole('list', { name: 'Faults of the disk of n2' }).getByRole('button', { name: 'Crash', exact: true }));
-  await expect(textOn(page, /^I[49] does not hold at event/)).toBeVisible();
-});
+    await hands.closeDrawer();
+    await hands.world('Disk: battery-backed cache');
+    const disks = await hands.drawer(5, 'Disks');
+    await hands.choose(disks.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
+    await hands.press(disks.getByRole('button', { name: 'Fail battery' }));
+    await expect(lab.card(2)).toHaveAccessibleName(/battery behind its cache has failed/);
+    await hands.press(disks.getByRole('list', { name: 'Faults of the disk of n2' }).getByRole('button', { name: 'Crash', exact: true }));
+    await expect(textOn(page, /^I[49] does not hold at event/)).toBeVisible();
+  },
+);
 
 test('devices and sync policies: what is unsafe is marked, and what a crash would cost is counted apart', async ({ lab, page }) => {
   const hands = new Hands(lab);

@@ -148,8 +148,9 @@ const LOSSES: readonly Loss[] = [
   },
 ];
 
-for (const { name, lose, says, gone } of LOSSES)
-  test(`forced loss: ${name}`, async ({ page, baseURL }) => {
+// The unit tests cover each kind of loss, so the slow tier repeats only the first kind in a real browser.
+for (const [i, { name, lose, says, gone }] of LOSSES.entries())
+  test(`forced loss: ${name}`, { tag: i === 0 ? [] : ['@soak'] }, async ({ page, baseURL }) => {
     await page.goto(baseURL!);
     await ready(page);
     await page.evaluate((text) => window.synod.openScenario('A loaded run', text), LOADED);

@@ -184,7 +184,7 @@ function readGif(b: Buffer): { readonly width: number; readonly height: number; 
   return { width: b.readUInt16LE(6), height: b.readUInt16LE(8), pictures, seconds: hundredths / 100 };
 }
 
-test('every text, and the page that stands alone', async ({ lab }) => {
+test('every text, and the page that stands alone', { tag: '@soak' }, async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   for (const { title, extension } of EXPORTS)

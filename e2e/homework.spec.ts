@@ -134,7 +134,7 @@ async function graded(assignment: string, zip: Uint8Array): Promise<Grades> {
   }
 }
 
-test('an assignment is made, solved by three students, and graded from a ZIP', async ({ lab, page, browser }) => {
+test('an assignment is made, solved by three students, and graded from a ZIP', { tag: '@soak' }, async ({ lab, page, browser }) => {
   await lab.openPaused();
   const { event } = await lab.digest();
   await lab.until('no-op 8'); // a future that the assignment must not give away

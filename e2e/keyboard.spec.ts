@@ -128,34 +128,38 @@ test('? lists every key, and a dialog keeps the keys to itself', async ({ lab, p
   });
 });
 
-test('whatever opens takes the focus and gives it back: dialogs to what opened them, drawers to the rail', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
-  const dialog = page.getByRole('dialog');
-  const closes = async (from: Locator): Promise<void> => {
-    await expect(dialog).toBeVisible();
-    await expect(dialog.locator(':focus').or(dialog.and(page.locator(':focus')))).toHaveCount(1);
+test(
+  'whatever opens takes the focus and gives it back: dialogs to what opened them, drawers to the rail',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    await lab.openWorld(CALM);
+    const dialog = page.getByRole('dialog');
+    const closes = async (from: Locator): Promise<void> => {
+      await expect(dialog).toBeVisible();
+      await expect(dialog.locator(':focus').or(dialog.and(page.locator(':focus')))).toHaveCount(1);
+      await page.keyboard.press('Escape');
+      await expect(dialog).toHaveCount(0);
+      await expect(from).toBeFocused();
+    };
+    const rail = page.getByRole('navigation', { name: 'Drawers' });
+    for (const key of ['?', 'g', 'Shift+S', 'a', 'b', 'Shift+Q', 'Shift+R'])
+      await test.step(key, async () => {
+        await rail.getByRole('button', { name: 'Lessons' }).focus();
+        await page.keyboard.press(key);
+        await closes(rail.getByRole('button', { name: 'Lessons' }));
+      });
     await page.keyboard.press('Escape');
-    await expect(dialog).toHaveCount(0);
-    await expect(from).toBeFocused();
-  };
-  const rail = page.getByRole('navigation', { name: 'Drawers' });
-  for (const key of ['?', 'g', 'Shift+S', 'a', 'b', 'Shift+Q', 'Shift+R'])
-    await test.step(key, async () => {
-      await rail.getByRole('button', { name: 'Lessons' }).focus();
-      await page.keyboard.press(key);
-      await closes(rail.getByRole('button', { name: 'Lessons' }));
-    });
-  await page.keyboard.press('Escape');
 
-  const help = rail.getByRole('button', { name: 'Help' });
-  await help.press('Enter');
-  await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
-  const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
-  await list.press('Enter');
-  await closes(list);
-  await page.keyboard.press('Escape');
-  await expect(help).toBeFocused();
-});
+    const help = rail.getByRole('button', { name: 'Help' });
+    await help.press('Enter');
+    await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
+    const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
+    await list.press('Enter');
+    await closes(list);
+    await page.keyboard.press('Escape');
+    await expect(help).toBeFocused();
+  },
+);
 
 test('a menu opens under its button by click or key, closes where it was opened, and under the pointer for what is there', async ({
   lab,

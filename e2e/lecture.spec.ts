@@ -32,109 +32,113 @@ const unreadable = (page: Page): Promise<string[]> =>
 
 const eventOf = (page: Page): Promise<number> => page.evaluate(() => window.synod.frame()!.event);
 
-test('a lecture with two windows: cues, questions, a remote, an act, and either window closed', async ({ lab, page, context }) => {
-  await prepare(lab);
-  const [first, second, third] = (await lab.run()).bookmarks.map((b) => b.event) as [number, number, number];
-  const opening = page.waitForEvent('popup');
-  await lab.button('Present').click();
-  await page.getByRole('menuitem', { name: /^Two screens/ }).click();
-  const hall = await opening;
-  const errors = watchErrors(hall);
-  await hall.setViewportSize({ width: 1920, height: 1080 });
-  const desk: Locator = page.getByRole('region', { name: 'Lecture', exact: true });
-  const asked = hall.getByRole('region', { name: 'Question' });
+test(
+  'a lecture with two windows: cues, questions, a remote, an act, and either window closed',
+  { tag: '@soak' },
+  async ({ lab, page, context }) => {
+    await prepare(lab);
+    const [first, second, third] = (await lab.run()).bookmarks.map((b) => b.event) as [number, number, number];
+    const opening = page.waitForEvent('popup');
+    await lab.button('Present').click();
+    await page.getByRole('menuitem', { name: /^Two screens/ }).click();
+    const hall = await opening;
+    const errors = watchErrors(hall);
+    await hall.setViewportSize({ width: 1920, height: 1080 });
+    const desk: Locator = page.getByRole('region', { name: 'Lecture', exact: true });
+    const asked = hall.getByRole('region', { name: 'Question' });
 
-  await test.step('the class sees the cluster, a sentence and the question, and nothing of what comes', async () => {
-    await expect(hall.locator('.hall-sentence')).toHaveText(CUES[0].title);
-    await expect(asked).toContainText(CUES[0].ask!);
-    await expect.poll(() => eventOf(hall)).toBe(first);
-    await expect(hall.locator('.stage-node')).toHaveCount(5);
-    const said = await hall.locator('body').innerText();
-    for (const hidden of [CUES[0].notes, CUES[0].why!, CUES[1].title, 'The leader dies']) expect(said).not.toContain(hidden);
-    expect(await hall.title()).not.toContain('dies');
-    await expect.poll(() => unreadable(hall)).toEqual([]);
-    await expect(desk).toContainText(CUES[0].notes);
-    await expect(desk.getByRole('region', { name: 'Next' })).toContainText(CUES[1].title);
-    await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
-  });
+    await test.step('the class sees the cluster, a sentence and the question, and nothing of what comes', async () => {
+      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[0].title);
+      await expect(asked).toContainText(CUES[0].ask!);
+      await expect.poll(() => eventOf(hall)).toBe(first);
+      await expect(hall.locator('.stage-node')).toHaveCount(5);
+      const said = await hall.locator('body').innerText();
+      for (const hidden of [CUES[0].notes, CUES[0].why!, CUES[1].title, 'The leader dies']) expect(said).not.toContain(hidden);
+      expect(await hall.title()).not.toContain('dies');
+      await expect.poll(() => unreadable(hall)).toEqual([]);
+      await expect(desk).toContainText(CUES[0].notes);
+      await expect(desk.getByRole('region', { name: 'Next' })).toContainText(CUES[1].title);
+      await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
+    });
 
-  await test.step('Page Down reveals the answer, then shows the next cue; the remote works in either window', async () => {
-    await page.keyboard.press('PageDown');
-    await expect(asked.locator('[data-verdict="right"]')).toContainText(CUES[0].answers![0]!);
-    await expect(asked).toContainText(CUES[0].why!);
-    await expect.poll(() => unreadable(hall)).toEqual([]);
-    await hall.locator('.hall-sentence').click();
-    await hall.keyboard.press('PageDown');
-    await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
-    await expect(asked).toHaveCount(0);
-    await expect(hall.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
-  });
+    await test.step('Page Down reveals the answer, then shows the next cue; the remote works in either window', async () => {
+      await page.keyboard.press('PageDown');
+      await expect(asked.locator('[data-verdict="right"]')).toContainText(CUES[0].answers![0]!);
+      await expect(asked).toContainText(CUES[0].why!);
+      await expect.poll(() => unreadable(hall)).toEqual([]);
+      await hall.locator('.hall-sentence').click();
+      await hall.keyboard.press('PageDown');
+      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
+      await expect(asked).toHaveCount(0);
+      await expect(hall.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
+    });
 
-  await test.step('Page Up takes it back exactly, press by press', async () => {
-    await page.keyboard.press('PageUp');
-    await expect(asked.locator('[data-verdict="right"]')).toBeVisible();
-    await expect.poll(async () => (await lab.digest()).event).toBe(first);
-    await page.keyboard.press('PageUp');
-    await expect(asked.locator('[data-verdict]')).toHaveCount(0);
-    await expect(asked).toContainText(CUES[0].ask!);
-  });
+    await test.step('Page Up takes it back exactly, press by press', async () => {
+      await page.keyboard.press('PageUp');
+      await expect(asked.locator('[data-verdict="right"]')).toBeVisible();
+      await expect.poll(async () => (await lab.digest()).event).toBe(first);
+      await page.keyboard.press('PageUp');
+      await expect(asked.locator('[data-verdict]')).toHaveCount(0);
+      await expect(asked).toContainText(CUES[0].ask!);
+    });
 
-  await test.step('playing stands still at the next cue', async () => {
-    await page.evaluate(() => window.synod.speed(1));
-    await page.locator('body').press('Space');
-    await expect.poll(() => eventOf(hall)).toBe(second);
-    await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
-    await lab.still();
-  });
+    await test.step('playing stands still at the next cue', async () => {
+      await page.evaluate(() => window.synod.speed(1));
+      await page.locator('body').press('Space');
+      await expect.poll(() => eventOf(hall)).toBe(second);
+      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
+      await lab.still();
+    });
 
-  await test.step('an act in the past leaves the planned cues where they are', async () => {
-    await page.keyboard.press('2');
-    await page.keyboard.press('i');
-    await expect.poll(async () => (await lab.run()).branches.length).toBe(2);
-    await expect(desk.getByRole('region', { name: 'Next' })).toContainText(CUES[2].title);
-    await page.keyboard.press('PageDown');
-    await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
-    await expect.poll(() => eventOf(hall)).toBe(third);
-  });
+    await test.step('an act in the past leaves the planned cues where they are', async () => {
+      await page.keyboard.press('2');
+      await page.keyboard.press('i');
+      await expect.poll(async () => (await lab.run()).branches.length).toBe(2);
+      await expect(desk.getByRole('region', { name: 'Next' })).toContainText(CUES[2].title);
+      await page.keyboard.press('PageDown');
+      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
+      await expect.poll(() => eventOf(hall)).toBe(third);
+    });
 
-  await test.step('the lecturer’s page is loaded again: the lecture goes on in both windows', async () => {
-    await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // the address follows what is shown a moment later
-    await page.reload();
-    await page.waitForFunction(() => window.synod?.ready());
-    await expect(desk).toContainText('The projector’s window is open.');
-    await expect(desk).toContainText(CUES[2].notes);
-    await page.keyboard.press('PageUp');
-    await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
-    await page.keyboard.press('PageDown');
-    await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
-  });
+    await test.step('the lecturer’s page is loaded again: the lecture goes on in both windows', async () => {
+      await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // the address follows what is shown a moment later
+      await page.reload();
+      await page.waitForFunction(() => window.synod?.ready());
+      await expect(desk).toContainText('The projector’s window is open.');
+      await expect(desk).toContainText(CUES[2].notes);
+      await page.keyboard.press('PageUp');
+      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
+      await page.keyboard.press('PageDown');
+      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
+    });
 
-  await test.step('the projector’s window is closed, and opened again', async () => {
-    await hall.close();
-    await expect(desk).toContainText('The projector’s window is closed.');
-    await expect(desk).toContainText(CUES[2].notes);
-  });
+    await test.step('the projector’s window is closed, and opened again', async () => {
+      await hall.close();
+      await expect(desk).toContainText('The projector’s window is closed.');
+      await expect(desk).toContainText(CUES[2].notes);
+    });
 
-  await test.step('the lecturer’s window is closed: the other goes on with the run alone', async () => {
-    const again = page.waitForEvent('popup');
-    await desk.getByRole('button', { name: 'Open it' }).click();
-    const alone = await again;
-    const later = watchErrors(alone);
-    await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
-    await context.newPage(); // a browser without windows would end
-    await page.close();
-    await expect(alone.getByRole('group', { name: 'Lecture' })).toBeVisible();
-    await alone.waitForFunction(() => window.synod.ready());
-    await expect.poll(() => alone.evaluate(async () => (await window.synod.digest()).event)).toBe(third);
-    await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
-    await alone.locator('body').press('PageDown');
-    await expect(alone.getByRole('region', { name: 'Question' })).toContainText(CUES[2].why!);
-    await alone.locator('body').press('Escape');
-    await expect(alone.locator('.transport-play')).toBeEnabled();
-    expect(later).toEqual([]);
-  });
-  expect(errors).toEqual([]);
-});
+    await test.step('the lecturer’s window is closed: the other goes on with the run alone', async () => {
+      const again = page.waitForEvent('popup');
+      await desk.getByRole('button', { name: 'Open it' }).click();
+      const alone = await again;
+      const later = watchErrors(alone);
+      await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
+      await context.newPage(); // a browser without windows would end
+      await page.close();
+      await expect(alone.getByRole('group', { name: 'Lecture' })).toBeVisible();
+      await alone.waitForFunction(() => window.synod.ready());
+      await expect.poll(() => alone.evaluate(async () => (await window.synod.digest()).event)).toBe(third);
+      await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
+      await alone.locator('body').press('PageDown');
+      await expect(alone.getByRole('region', { name: 'Question' })).toContainText(CUES[2].why!);
+      await alone.locator('body').press('Escape');
+      await expect(alone.locator('.transport-play')).toBeEnabled();
+      expect(later).toEqual([]);
+    });
+    expect(errors).toEqual([]);
+  },
+);
 
 test('one screen; pointing moves nothing; one press takes back one step of any kind', async ({ lab, page }) => {
   await lab.openWorld(WORLD);

@@ -46,46 +46,47 @@ test('each mode is sent, answered and told apart; the whole history is lineariza
   await expect(checks.getByText(/answered stale and not judged/)).toBeVisible();
 });
 
-test('a read that asks nobody: refused, the run goes on, and the window is drawn with the crash and the unknown outcome', async ({
-  lab,
-  page,
-}) => {
-  const hands = new Hands(lab);
-  await lab.open();
-  await hands.world('A read that asks nobody');
-  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
-  await hands.goOnUntil('violation');
-  await expect(textOn(page, /^I10 does not hold at event/)).toBeVisible();
+test(
+  'a read that asks nobody: refused, the run goes on, and the window is drawn with the crash and the unknown outcome',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    const hands = new Hands(lab);
+    await lab.open();
+    await hands.world('A read that asks nobody');
+    await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+    await hands.goOnUntil('violation');
+    await expect(textOn(page, /^I10 does not hold at event/)).toBeVisible();
 
-  await test.step('the run is stopped; ⇧ G goes on in spite of it, and the check stays broken', async () => {
-    const { event } = await lab.digest();
-    await page.keyboard.press('c');
-    expect((await lab.digest()).event).toBe(event);
-    await page.keyboard.press('Shift+G');
-    await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
-    await hands.goOnUntil('answer you');
-    await expect(textOn(page, /^I10 did not hold at event/)).toBeVisible();
-    await expect(lab.button(/^I10 does not hold\. Open the checks/)).toBeVisible();
-  });
+    await test.step('the run is stopped; ⇧ G goes on in spite of it, and the check stays broken', async () => {
+      const { event } = await lab.digest();
+      await page.keyboard.press('c');
+      expect((await lab.digest()).event).toBe(event);
+      await page.keyboard.press('Shift+G');
+      await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
+      await hands.goOnUntil('answer you');
+      await expect(textOn(page, /^I10 did not hold at event/)).toBeVisible();
+      await expect(lab.button(/^I10 does not hold\. Open the checks/)).toBeVisible();
+    });
 
-  await test.step('three operations, one of unknown outcome, that no order explains', async () => {
-    const checks = await hands.drawer(7, 'Checks');
-    await hands.press(checks.getByRole('button', { name: 'Check the whole history' }));
-    await expect(checks.getByText('Not linearizable', { exact: true })).toBeVisible();
-    const lanes = checks.getByRole('img', { name: 'The operations on x, on one line of time' });
-    await expect(lanes.locator('.window-lane')).toHaveCount(3);
-    await expect(lanes).toContainText('x=2 → unknown');
-    await expect(lanes.locator('.window-bar[data-open]')).toHaveCount(1);
-    await expect(lanes.locator('[data-wrong]')).toContainText('x? → 1');
-    await expect(checks.locator('.window-line[data-kind="crash"]')).toHaveCount(1);
-    await expect(checks.getByText('This answer fits no order.')).toBeVisible();
-    await expect(page.getByRole('img', { name: 'Not linearizable here' })).toBeVisible();
-    await hands.press(checks.getByRole('button', { name: 'Show it on the time track' }));
-    await expect(page.locator('.timeline[data-zoomed]')).toBeVisible();
-  });
-});
+    await test.step('three operations, one of unknown outcome, that no order explains', async () => {
+      const checks = await hands.drawer(7, 'Checks');
+      await hands.press(checks.getByRole('button', { name: 'Check the whole history' }));
+      await expect(checks.getByText('Not linearizable', { exact: true })).toBeVisible();
+      const lanes = checks.getByRole('img', { name: 'The operations on x, on one line of time' });
+      await expect(lanes.locator('.window-lane')).toHaveCount(3);
+      await expect(lanes).toContainText('x=2 → unknown');
+      await expect(lanes.locator('.window-bar[data-open]')).toHaveCount(1);
+      await expect(lanes.locator('[data-wrong]')).toContainText('x? → 1');
+      await expect(checks.locator('.window-line[data-kind="crash"]')).toHaveCount(1);
+      await expect(checks.getByText('This answer fits no order.')).toBeVisible();
+      await expect(page.getByRole('img', { name: 'Not linearizable here' })).toBeVisible();
+      await hands.press(checks.getByRole('button', { name: 'Show it on the time track' }));
+      await expect(page.locator('.timeline[data-zoomed]')).toBeVisible();
+    });
+  },
+);
 
-test('the phantom write: what the client was told is done is nowhere', async ({ lab, page }) => {
+test('the phantom write: what the client was told is done is nowhere', { tag: '@soak' }, async ({ lab, page }) => {
   const hands = new Hands(lab);
   await lab.open();
   await hands.world('Phantom write (reply early)');

@@ -16,7 +16,7 @@ async function phase1ForOne(lab: Lab): Promise<number> {
   return (await lab.frame()).counters.phase1 - before.phase1;
 }
 
-test('elections: Basic pays Phase 1 for every command, lazy waits for the first request', async ({ lab }) => {
+test('elections: Basic pays Phase 1 for every command, lazy waits for the first request', { tag: '@soak' }, async ({ lab }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM.replace('clients=2', 'clients=1'));
   expect(await phase1ForOne(lab)).toBe(0);
@@ -82,34 +82,38 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
   });
 });
 
-test('clocks drift and leases allow for it, in a new world; a broken rule is begun after a question', async ({ lab, page }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM);
-  const cluster = await hands.drawer(3, 'Cluster');
-  const clocks = await hands.unfold(cluster, 'Leases and clocks');
-  await hands.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
-  await hands.slide(clocks.getByRole('slider', { name: 'Clock drift' }), 'PageUp', 6);
-  await hands.slide(clocks.getByRole('slider', { name: 'Clock offset' }), 'PageUp', 6);
-  await lab.played(() => begin(hands, lab));
-  await expect.poll(async () => (await lab.frame()).config.leaseMicros).toBeGreaterThan(0);
-  await lab.pause();
-  await lab.until('lease');
-  const { nodes, leader } = await lab.frame();
-  expect(nodes.some((n) => (n.clock ?? '') !== '')).toBe(true);
-  await page.keyboard.press(String(leader!.node));
-  const details = page.locator('[data-part="inspector"]');
-  await expect(details).toContainText('Its clock shows');
-  await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
-  await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may answer reads alone for another');
+test(
+  'clocks drift and leases allow for it, in a new world; a broken rule is begun after a question',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    const hands = new Hands(lab);
+    await lab.openWorld(CALM);
+    const cluster = await hands.drawer(3, 'Cluster');
+    const clocks = await hands.unfold(cluster, 'Leases and clocks');
+    await hands.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
+    await hands.slide(clocks.getByRole('slider', { name: 'Clock drift' }), 'PageUp', 6);
+    await hands.slide(clocks.getByRole('slider', { name: 'Clock offset' }), 'PageUp', 6);
+    await lab.played(() => begin(hands, lab));
+    await expect.poll(async () => (await lab.frame()).config.leaseMicros).toBeGreaterThan(0);
+    await lab.pause();
+    await lab.until('lease');
+    const { nodes, leader } = await lab.frame();
+    expect(nodes.some((n) => (n.clock ?? '') !== '')).toBe(true);
+    await page.keyboard.press(String(leader!.node));
+    const details = page.locator('[data-part="inspector"]');
+    await expect(details).toContainText('Its clock shows');
+    await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
+    await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may answer reads alone for another');
 
-  await hands.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
-  await begin(hands, lab);
-  const question = page.getByRole('dialog', { name: 'Begin a world that is not Paxos' });
-  await expect(question).toContainText('Leases are held as if every clock ran at the true rate');
-  await hands.press(question.getByRole('button', { name: 'Begin it' }));
-  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
-  await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
-});
+    await hands.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
+    await begin(hands, lab);
+    const question = page.getByRole('dialog', { name: 'Begin a world that is not Paxos' });
+    await expect(question).toContainText('Leases are held as if every clock ran at the true rate');
+    await hands.press(question.getByRole('button', { name: 'Begin it' }));
+    await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+    await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
+  },
+);
 
 test('the network: one way cut and mended, a narrow link, heavy delays, order; a paused node', async ({ lab, page }) => {
   const hands = new Hands(lab);

@@ -213,7 +213,7 @@ it('a slide shows stage and time, and the whole page when it is asked for', asyn
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/event=0$/);
 });
 
-it('a page makes pages: the served one, the one that it made, and so on', async ({ lab, page, context, files }) => {
+it('a page makes pages: the served one, the one that it made, and so on', { tag: '@soak' }, async ({ lab, page, context, files }) => {
   await lab.open();
   await lab.pause();
   const { event, digest } = await lab.digest();

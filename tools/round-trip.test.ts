@@ -4,7 +4,7 @@ import { seedRanges } from '../src/base/tier-testing.ts';
 import { READY, tripOfReady, tripOfSeed } from './round-trip.ts';
 
 describe('a run that is saved, opened and executed again', () => {
-  it.each(READY.map((r) => [r.name, r] as const))('has equal digests: %s', (_name, ready) => {
+  it.each(READY.map((r) => [r.name, r] as const))('has equal digests: %s', { tags: ['slow'] }, (_name, ready) => {
     const { wrong, compared } = tripOfReady(ready);
     expect([wrong, compared > 0]).toEqual([null, true]);
   });

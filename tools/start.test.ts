@@ -54,7 +54,7 @@ describe('npm start', () => {
     ['a source file changed', () => write('src/main.ts', 'other')],
     ['a source file was deleted', () => rmSync(join(project, 'src/main.ts'))],
     ['the build was deleted', () => rmSync(join(project, 'dist'), { recursive: true })],
-  ])('rebuilds after %s', (_name, change) => {
+  ])('rebuilds after %s', { tags: ['slow'] }, (_name, change) => {
     start();
     change();
     expect(start().calls).toEqual([BUILD, 'vite preview']);

@@ -10,8 +10,14 @@ import { install, requireNode, ROOT, run } from './setup.mjs';
 
 /** The arguments with which Vitest and Playwright select the tests of each tier. `quick` and `slow` do not overlap. */
 const TIERS = {
-  quick: { unit: ['--tagsFilter', '!slow && !soak'], e2e: ['--project', 'chromium', '--grep', '@smoke'] },
-  slow: { unit: ['--tagsFilter', 'slow', ...filesWithSlowTests()], e2e: ['--project', 'chromium', '--grep-invert', '@smoke|@soak'] },
+  quick: {
+    unit: ['--tagsFilter', '!slow && !soak'],
+    e2e: ['--project', 'chromium', '--grep', '@smoke', ...testFilesMatching(/@smoke/, ['e2e'])],
+  },
+  slow: {
+    unit: ['--tagsFilter', 'slow', ...testFilesMatching(/'slow'|\bslow:/, ['src', 'tools'])],
+    e2e: ['--project', 'chromium', '--grep-invert', '@smoke|@soak'],
+  },
   all: { unit: [], e2e: [] },
 };
 const STATIC_CHECKS = { types: 'npm run -s typecheck', format: 'npm run -s format -- --check', lint: 'npm run -s lint' };
@@ -70,10 +76,10 @@ async function runStaticCheck(command) {
   return countOne(status === 0);
 }
 
-/** Vitest must import a file to see its tags. Leaving out the files that never mention the tag saves most of that time. */
-function filesWithSlowTests() {
-  const paths = ['src', 'tools'].flatMap((top) => readdirSync(ROOT + top, { recursive: true }).map((path) => `${top}/${path}`));
-  return paths.filter((path) => /\.test\.tsx?$/.test(path) && /'slow'|\bslow:/.test(readFileSync(ROOT + path, 'utf8')));
+/** A test runner must import a file to see its tags. Leaving out the files that never mention the tag saves most of that time. */
+function testFilesMatching(pattern, folders) {
+  const paths = folders.flatMap((folder) => readdirSync(ROOT + folder, { recursive: true }).map((path) => `${folder}/${path}`));
+  return paths.filter((path) => /\.(test|spec)\.tsx?$/.test(path) && pattern.test(readFileSync(ROOT + path, 'utf8')));
 }
 
 function runUnitTests() {

@@ -10,7 +10,7 @@ import { act, crash, make, run, straight } from './testing.ts';
 import { isChoice, isDelivery, isEvent, isPhase } from './units.ts';
 
 describe('seeking', () => {
-  it('shows what straight execution gives, wherever one goes and in whatever order', () => {
+  it('shows what straight execution gives, wherever one goes and in whatever order', { tags: ['slow'] }, () => {
     const t = make({ lossPpm: 20_000, seed: 7 });
     run(t, 3000);
     act(t, crash(1));

@@ -64,7 +64,7 @@ describe('what is refused', () => {
     expect(refusal(text)).toContain(says);
   });
 
-  it('a scenario that cannot go on is not opened, and says where', () => {
+  it('a scenario that cannot go on is not opened, and says where', { tags: ['slow'] }, () => {
     const says = (text: string): string => {
       const o = openScenario(text);
       return o.ok ? '' : o.error;

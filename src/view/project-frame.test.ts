@@ -60,7 +60,7 @@ const FAULTS: readonly Input[] = [
 ];
 
 describe('the row In fact', () => {
-  it('is what the durable votes make chosen, through crashes, elections and losses', () => {
+  it('is what the durable votes make chosen, through crashes, elections and losses', { tags: ['slow'] }, () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const w = world({ seed, lossPpm: 60_000, syncMicros: 6_000, clients: 4, electionTimeoutMicros: 60_000, keys: 3 });
       const account = new Account();
@@ -222,7 +222,7 @@ describe('bounds', () => {
     expect(reads()).toBeLessThan(early * 1.3 + 500);
   });
 
-  it('the slots shown stand still for a while at the end of the log, and two free ones are in sight', () => {
+  it('the slots shown stand still for a while at the end of the log, and two free ones are in sight', { tags: ['slow'] }, () => {
     const w = world();
     const firsts = new Set<number>();
     let events = 0;

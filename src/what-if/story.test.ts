@@ -23,7 +23,7 @@ describe('a story', () => {
     }
   });
 
-  it('told again with the same settings is the same run: whatever was done', () => {
+  it('told again with the same settings is the same run: whatever was done', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 40; seed++) {
       const course = randomRun(seed);
       const again = told(course);

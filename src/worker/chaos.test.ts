@@ -105,7 +105,7 @@ describe.each([
 describe('the default world, with a checkpoint every 50 slots', () => {
   const busy = (change: Partial<Config> = {}): Config => config({ clients: 6, thinkMicros: 0, ...change });
 
-  it('stores what is on the disks, and little more than the last checkpoint and what came after it', async () => {
+  it('stores what is on the disks, and little more than the last checkpoint and what came after it', { tags: ['slow'] }, async () => {
     const page = await Page.open();
     await page.ask('open-config', { title: 'Busy', config: busy() });
     await page.ask('play', { speed: 100 });

@@ -33,7 +33,7 @@ describe.each(LESSONS.map((l, i) => [l.title, l, i] as const))('%s', (_title, le
   );
   it('is the same run when the way is skipped', () => take(lesson, false));
 
-  it.each(lastStops(lesson))('is a file below 10 kB, which opens as the same run, at stop %i', async (last) => {
+  it.each(lastStops(lesson))('is a file below 10 kB, which opens as the same run, at stop %i', { tags: ['slow'] }, async (last) => {
     const page = await Page.open();
     await page.ask('open-scenario', { title: lesson.title, scenario: scenarioAt(lesson, last) });
     const digest = await page.ask('digest');

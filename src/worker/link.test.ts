@@ -9,7 +9,7 @@ import { Page } from './testing.ts';
 /** What a link may have for its trace, when the rest of the address is long. */
 const ROOM = 7_800;
 
-test('every ready world fits into a link', async () => {
+test('every ready world fits into a link', { tags: ['slow'] }, async () => {
   const page = await Page.open();
   for (const { title, text } of WORLDS) {
     await page.ask('open-scenario', { title, scenario: text });

@@ -70,7 +70,7 @@ describe('random runs of Raft', () => {
     expect(rules.size).toBeGreaterThan(20);
   });
 
-  it('have rows, moments and traces that are read back as they were written', () => {
+  it('have rows, moments and traces that are read back as they were written', { tags: ['slow'] }, () => {
     for (const run of RANDOM) {
       const t = played(run);
       expect(t.live.world.digest()).toBe(run.digest);

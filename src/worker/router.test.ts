@@ -72,7 +72,7 @@ describe('a run of an earlier engine', () => {
     expect(await (await openLater(page.device)).ask('digest')).toEqual(further);
   });
 
-  it('that is long opens at its latest kept moment', async () => {
+  it('that is long opens at its latest kept moment', { tags: ['slow'] }, async () => {
     const page = await openLater();
     await page.ask('open-trace', { name: 'a.synod', text: trace });
     await page.ask('run-until', { condition: 'violation', speed: null });

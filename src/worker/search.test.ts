@@ -40,7 +40,7 @@ class Searcher {
 }
 
 describe('a search in a world without a rule', () => {
-  it('finds a violation, makes it smaller, and gives a scenario that ends in it; twice the same', async () => {
+  it('finds a violation, makes it smaller, and gives a scenario that ends in it; twice the same', { tags: ['slow'] }, async () => {
     const results: SearchResult[] = [];
     for (let n = 0; n < 2; n++) {
       const page = new Searcher();

@@ -28,7 +28,7 @@ const hangsAfter =
 const acknowledged = (page: Page): number => page.frame.frame.counters.acknowledged;
 
 describe('the barrier', () => {
-  it('nothing that needed a sync has left before its rows are stored', async () => {
+  it('nothing that needed a sync has left before its rows are stored', { tags: ['slow'] }, async () => {
     const device = new Device();
     let stored = 0;
     device.wrap = (d) => ({

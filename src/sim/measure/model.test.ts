@@ -37,7 +37,7 @@ const NEAR: readonly (readonly [string, Partial<Config>])[] = [
 ];
 
 describe('the model', () => {
-  it.each(NEAR)('is near what is measured: %s', (_, change) => {
+  it.each(NEAR)('is near what is measured: %s', { tags: ['slow'] }, (_, change) => {
     const { model, perSecond, p50Micros, phase1, phase2 } = measured(change);
     const off = (found: number | null, foreseen: number | null): number => Math.abs(found! / foreseen! - 1);
     expect(off(perSecond, model.perSecond), `${perSecond} a second, by the model ${model.perSecond}`).toBeLessThan(0.12);

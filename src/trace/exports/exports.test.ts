@@ -52,16 +52,20 @@ describe('ShiViz', () => {
 });
 
 describe('Mermaid', () => {
-  it('Mermaid itself parses every diagram, at the length that it reads, and none with a line that is wrong', async () => {
-    const { parse } = mermaid();
-    for (const run of RUNS.slice(0, 2)) {
-      const diagram = textOf(new MermaidSequence(run.header), run);
-      expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
-      expect(diagram.length).toBeLessThan(50_000);
-      expect(diagram.split('->>').length).toBeGreaterThan(20);
-    }
-    await expect(parse('sequenceDiagram\n  n1->n2\n')).rejects.toThrow('Parse error');
-  });
+  it(
+    'Mermaid itself parses every diagram, at the length that it reads, and none with a line that is wrong',
+    { tags: ['slow'] },
+    async () => {
+      const { parse } = mermaid();
+      for (const run of RUNS.slice(0, 2)) {
+        const diagram = textOf(new MermaidSequence(run.header), run);
+        expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
+        expect(diagram.length).toBeLessThan(50_000);
+        expect(diagram.split('->>').length).toBeGreaterThan(20);
+      }
+      await expect(parse('sequenceDiagram\n  n1->n2\n')).rejects.toThrow('Parse error');
+    },
+  );
 });
 
 describe('the clients’ history', () => {

@@ -47,7 +47,7 @@ describe('colours', () => {
 });
 
 describe('a picture', () => {
-  it('of every ready world is a whole SVG file that asks for nothing from outside', () => {
+  it('of every ready world is a whole SVG file that asks for nothing from outside', { tags: ['slow'] }, () => {
     for (const { id } of WORLDS) {
       const svg = drawPicture(frameOf(id), { ...LOOK, theme: 'dark' });
       const names = new Set(elementsOf(svg));

@@ -82,7 +82,7 @@ describe('a PDF of slides', () => {
 describe('a picture for each message', () => {
   const job = { kind: 'slides', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...LOOK } as const;
 
-  it('is a ZIP of numbered pictures and two lists, the same whenever it is made', async () => {
+  it('is a ZIP of numbered pictures and two lists, the same whenever it is made', { tags: ['slow'] }, async () => {
     const trace = traceOf('leader-dies');
     const make = async (): Promise<Uint8Array> =>
       new Uint8Array(await (await slidesJob(job, 'A <run>', walkOf(trace), quiet)).file.arrayBuffer());

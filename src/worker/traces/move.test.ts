@@ -48,7 +48,7 @@ describe('a run that is moved', () => {
     }
   });
 
-  it('to an engine that works differently is a whole run of that engine, and says from where on it is another', () => {
+  it('to an engine that works differently is a whole run of that engine, and says from where on it is another', { tags: ['slow'] }, () => {
     for (const source of moved) {
       const { name } = source;
       const { text, parts, says } = drained(later.move(source, traces));
