@@ -166,7 +166,7 @@ test(
     await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
     const stopped = await lab.digest();
 
-    // Another moment, and back; loaded again.
+    // The violation is shown again after returning to the stop, and after a reload.
     await page.keyboard.press('ArrowLeft');
     await expect(found).toHaveCount(0);
     await player.getByRole('button', { name: 'Back to the stop' }).click();

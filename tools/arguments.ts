@@ -92,7 +92,7 @@ export function rangeValue(option: Option): { readonly first: number; readonly l
   return { first: Number(range[1]), last: Number(range[2]) };
 }
 
-/** Arguments after `--` are file names. A leading `--` is one that npm passed on. */
+/** Ignores a help flag after `--`, where it is a file name. A `--` in first position comes from npm and does not count. */
 export function asksForHelp(args: readonly string[]): boolean {
   const end = args.indexOf('--', 1);
   return args.slice(0, end < 0 ? undefined : end).some((arg) => arg === '--help' || arg === '-h');

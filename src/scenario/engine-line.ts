@@ -37,7 +37,7 @@ export function withEngine(text: string, version: number = ENGINE_VERSION): stri
   return lines.toSpliced(index < 0 ? lines.length : index, 0, `engine ${version}`).join('\n');
 }
 
-/** Like `withEngine` for a scenario that is only run: the line goes last, so errors keep the line numbers of the user's file. */
+/** Adds the `engine` line at the end of a scenario, so that error messages keep the line numbers of the user's file. */
 export const appendEngine = (text: string, version: number): string =>
   isJson(text) || namedEngine(text) !== null ? withEngine(text, version) : `${text}\n\nengine ${version}`;
 

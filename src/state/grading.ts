@@ -32,7 +32,7 @@ export interface GradingState {
   /** Of the hand-in at hand, how much is executed: 0 … 1. */
   readonly part: number;
   readonly error: string;
-  /** The one that is open in the page, and the run that it became. */
+  /** The open submission, the ID of its run, and a fingerprint of that run when it was opened. */
   readonly open: { readonly id: number; readonly run: string; readonly contents: string } | null;
 }
 
@@ -188,7 +188,7 @@ function fail(error: string): void {
 const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunFrame): string =>
   fingerprint([acts, title, author, notes, bookmarks.map(bookmarkOf), branches.map(({ id, name }) => [id, name])]);
 
-/** Opens a hand-in at a moment; null: at its end. The one that was looked at before leaves no run behind, unless something was done in it. */
+/** Opens a hand-in at a moment; null: at its end. Deletes the previous hand-in's run unless the user changed that run. */
 export async function openHandIn(id: number, event: number | null): Promise<void> {
   const { handIns, open: before } = useGrading.getState();
   const { text, path } = handIns[id]!;

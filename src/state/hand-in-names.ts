@@ -7,7 +7,7 @@ export interface PlatformName {
   readonly late: boolean;
   /** Tells students apart, even if an underscore in a Blackboard user name makes `id` ambiguous. */
   readonly key: string;
-  /** The assignment's title in a Blackboard name, assuming a user name without underscores. Otherwise ''. */
+  /** Blackboard only, else empty: the assignment's title. If the user name contains underscores, its first parts end up here. */
   readonly title: string;
 }
 

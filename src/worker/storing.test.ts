@@ -119,7 +119,7 @@ describe('resuming', () => {
           const third = await Page.open(device, loaded);
           expect((await third.ask('digest')).disksMatchStore).toBe(true);
           expect(third.notices).toEqual([]);
-          // What had been told comes again on the way on: the same events, whatever was lost of memory.
+          // The run is deterministic, so playing on repeats every event and acknowledgement from before the kill.
           await third.ask('play', { speed: 50 });
           for (let i = 0; i < 100 && (third.run.tipEvent < tipEvent || acknowledged(third) < seen); i++) await third.pass(50);
           await third.ask('pause');
