@@ -16,8 +16,8 @@ export default tseslint.config(
     },
   },
   {
-    files: ['src/ui/**/*.tsx'],
-    ignores: ['src/ui/kit/Status.tsx', 'src/ui/shell/LiveRegion.tsx'],
+    files: ['src/**/*.tsx'],
+    ignores: ['src/ui/kit/Status.tsx', 'src/app/shell/LiveRegion.tsx'],
     rules: {
       'no-restricted-syntax': [
         'error',

@@ -8,7 +8,7 @@ import { offline } from './tools/offline/build.ts';
 import { oldest, TARGETS } from './tools/oldest.ts';
 import { NODE_ONLY_IMPORTS, standAlone } from './tools/stand-alone/build.ts';
 
-const PAGE = ['src/{state,ui,app}/**/*.test.{ts,tsx}'];
+const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
 const TESTS = {
   environment: 'node',
   setupFiles: ['tools/properties.ts'],

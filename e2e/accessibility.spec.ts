@@ -1,8 +1,8 @@
 // axe on every view in both themes; reduced motion, forced colours, and the presenter's sizes.
-import { READY_ASSIGNMENTS } from '../src/scenario/assignments.ts';
-import { writeAnswers } from '../src/state/answers.ts';
-import { handInOf } from '../src/worker/hand-in-testing.ts';
-import { assignmentOf } from '../src/worker/traces/assignment-of.ts';
+import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
+import { writeAnswers } from '../src/features/lessons/state/answers.ts';
+import { handInOf } from '../src/features/homework/job/hand-in-testing.ts';
+import { assignmentOf } from '../src/features/homework/job/assignment-of.ts';
 import { findViolations } from '../tools/axe.ts';
 import { settle } from '../tools/pictures/settle.ts';
 import { dropFiles } from './drop-files.ts';

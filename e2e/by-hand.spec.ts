@@ -1,5 +1,5 @@
 // A person is the network: messages wait at their receivers, and go in by keyboard, in an order of one's own.
-import { WORLDS } from '../src/scenario/worlds.ts';
+import { WORLDS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
 test('of two candidates the one leads whose messages are delivered', async ({ lab, page }) => {

@@ -1,11 +1,11 @@
 // The same run in Node and in the browser, to the byte: each ready world is executed here, and there by the page: from its text to the moment
 // at which a person first sees it, and from a file made here, thousands of events on.
 import { printDigest } from '../src/base/digest.ts';
-import { onlyTitle } from '../src/history/about.ts';
-import { Moment } from '../src/history/moment.ts';
-import { openScenario, type OpenedScenario } from '../src/scenario/open-scenario.ts';
-import { WORLDS, type ReadyWorld } from '../src/scenario/worlds.ts';
-import { writeTrace } from '../src/trace/trace-file.ts';
+import { onlyTitle } from '../src/core/history/about.ts';
+import { Moment } from '../src/core/history/moment.ts';
+import { openScenario, type OpenedScenario } from '../src/core/scenario/open-scenario.ts';
+import { WORLDS, type ReadyWorld } from '../src/core/scenario/worlds.ts';
+import { writeTrace } from '../src/core/trace/trace-file.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const EVENTS_ON = 4_000;

@@ -1,5 +1,5 @@
 // Every drawer is opened and used; a live control takes effect in the running world, measured in virtual time.
-import { WORLDS } from '../src/scenario/worlds.ts';
+import { WORLDS } from '../src/core/scenario/worlds.ts';
 import { CALM, expect, test, textOn, type Lab } from './lab.ts';
 
 /** Mean virtual time from request to acknowledgement over the next so many commands of c1, µs. */

@@ -2,7 +2,7 @@
 // stored run is damaged behind the program's back. What was acknowledged is compared with the rows in the database, read without the app.
 import { expect, test, type Page } from '@playwright/test';
 import type {} from '../src/app/console.ts';
-import { corruptRow, deleteDatabase, deleteRowsOf, deleteSecondCopy } from '../src/storage/tampering.ts';
+import { corruptRow, deleteDatabase, deleteRowsOf, deleteSecondCopy } from '../src/runtime/storage/testing/tampering.ts';
 import { textOn } from './lab.ts';
 import { BROWSER } from './playwright-config.ts';
 import { loseIndexedDb, makeProfile, removeProfile, startBrowser, type RealBrowser } from './real-browser.ts';

@@ -1,6 +1,6 @@
 // A run of an earlier engine, in the page: it opens as it was, and is moved to today's engine when a person says so.
 import { readFileSync } from 'node:fs';
-import { lessonForEngine3, NEEDS_ENGINE_3 } from '../src/engines/testing.ts';
+import { lessonForEngine3, NEEDS_ENGINE_3 } from '../src/runtime/engines/testing.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const OLD = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');

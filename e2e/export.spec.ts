@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { EXPORTS } from '../src/trace/exports/formats.ts';
-import { MAX_PAGE_BYTES } from '../src/trace/stand-alone.ts';
+import { EXPORTS } from '../src/core/trace/exports/formats.ts';
+import { MAX_PAGE_BYTES } from '../src/core/trace/stand-alone.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const WORLD = `

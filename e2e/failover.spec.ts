@@ -83,5 +83,6 @@ test('the picture of the README: a moment after the crash, another leads and fil
   expect(flights.length).toBeGreaterThan(0);
   expect(log.rows.some((row) => row.cells.some((cell) => cell.noop))).toBe(true);
   await expect(lab.event(/no promise reported a vote/).first()).toBeVisible();
-  if (process.env['SYNOD_PICTURES'] === '1') await page.screenshot({ path: new URL('pictures/failover.png', import.meta.url).pathname });
+  if (process.env['SYNOD_PICTURES'] === '1')
+    await page.screenshot({ path: new URL('../docs/images/failover.png', import.meta.url).pathname });
 });

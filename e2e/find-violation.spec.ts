@@ -1,6 +1,6 @@
 // Find a violation, by keyboard: a rule is turned off, the search finds what that breaks, and plays it up to the event that breaks the check.
 import { readFile } from 'node:fs/promises';
-import { openScenario } from '../src/scenario/open-scenario.ts';
+import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
 const found = (lab: Lab) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });

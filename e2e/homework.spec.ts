@@ -195,7 +195,7 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
 
 test('a class ZIP is graded, and a student who sent a PDF is listed', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openPaused();
-  const zip = await readFile(new URL('../tools/synod/testdata/grading/moodle-docx-first-stored.zip', import.meta.url));
+  const zip = await readFile(new URL('../src/cli/testdata/grading/moodle-docx-first-stored.zip', import.meta.url));
   await dropFiles(page, [['Homework 1.zip', zip]]);
   const table = page.getByRole('dialog', { name: 'Grade hand-ins' });
   await expect(table.getByText('3 hand-ins: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();

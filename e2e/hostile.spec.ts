@@ -1,7 +1,7 @@
 // Hostile files brought to the page: some of each kind of those that the unit tests make, and real bytes in other encodings. Each is refused in a
 // notice, and the run that is open stands where it stood.
 import { readFile } from 'node:fs/promises';
-import { hostileFiles } from '../src/trace/hostile-testing.ts';
+import { hostileFiles } from '../src/core/trace/hostile-testing.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
 /** Every so many of the generated ones. */

@@ -1,5 +1,5 @@
 // The whole main story without a pointer: by keys alone, focus visible, sentences spoken.
-import { KEY_NAMES } from '../src/state/keys.ts';
+import { KEY_NAMES } from '../src/ui/state/keys.ts';
 import type { Locator } from '@playwright/test';
 import { CALM, expect, test } from './lab.ts';
 

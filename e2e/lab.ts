@@ -1,10 +1,10 @@
 // What the journeys share: a page that is ready when the cluster is, its state as values (window.synod), and a watch for errors that nobody
 // else would see. Journeys act as a person does, and wait for states, never for time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { withEngine } from '../src/scenario/engine-line.ts';
+import { withEngine } from '../src/core/scenario/engine-line.ts';
 import type { SynodConsole } from '../src/app/console.ts';
-import type { Frame, NodeFrame } from '../src/view/frame.ts';
-import type { RunFrame, ToWorker } from '../src/worker/protocol.ts';
+import type { Frame, NodeFrame } from '../src/core/view/frame.ts';
+import type { RunFrame, ToWorker } from '../src/runtime/host/protocol.ts';
 import { addJitter, JITTER_MILLIS } from './jitter.ts';
 
 /** Kept to by every journey: what the page throws or logs as an error fails it. */

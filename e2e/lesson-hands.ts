@@ -1,5 +1,5 @@
 // How the journeys take a lesson, stop by stop, as a student does.
-import { plainText, shownOrder, type Lesson } from '../src/lessons/index.ts';
+import { plainText, shownOrder, type Lesson } from '../src/features/lessons/model/index.ts';
 import { expect, type Lab } from './lab.ts';
 import type { Locator } from '@playwright/test';
 

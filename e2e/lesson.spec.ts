@@ -1,7 +1,7 @@
 // The first three lessons as a beginner takes them, and "The leader dies" with the student straying on the way. And
 // "The phantom write", whose first run is broken on purpose and stopped by a check, and whose second is not.
-import { courseLesson, LESSONS, plainText, type Lesson, type Question } from '../src/lessons/index.ts';
-import { runTo } from '../src/lessons/testing.ts';
+import { courseLesson, LESSONS, plainText, type Lesson, type Question } from '../src/features/lessons/model/index.ts';
+import { runTo } from '../src/features/lessons/model/testing.ts';
 import { changeNextRequest, expect, test, textOn, type Lab } from './lab.ts';
 import { begin, pass, placeOf } from './lesson-hands.ts';
 import type { Locator } from '@playwright/test';

@@ -1,10 +1,10 @@
 // Measure, by keyboard: a question with one press, values of one's own, stopped; a point opened as a run. The page's figures are those of Node.
 import type { Locator } from '@playwright/test';
-import { drain } from '../src/history/searching.ts';
-import { DEFAULT_CONFIG } from '../src/sim/config.ts';
-import { measureValue, type Sweep } from '../src/sim/measure/sweep.ts';
-import { BUSY } from '../src/sim/measure/varied.ts';
-import { csvOf } from '../src/ui/measure/csv.ts';
+import { drain } from '../src/core/history/searching.ts';
+import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
+import { measureValue, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { BUSY } from '../src/features/sweep/model/varied.ts';
+import { csvOf } from '../src/features/sweep/ui/csv.ts';
 import { Hands } from './hands.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 import { readFile } from 'node:fs/promises';

@@ -1,7 +1,7 @@
 // A teacher’s own lesson: written beside its cluster, saved, given away as a link, brought back as a file, and taken as Synod’s own are. And one made of a run
 // with bookmarks.
 import { readFile } from 'node:fs/promises';
-import { parseLesson } from '../src/lessons/parse-lesson.ts';
+import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
 import { expect, test, type Lab } from './lab.ts';
 import { arrived, pass } from './lesson-hands.ts';
 import type { Locator } from '@playwright/test';

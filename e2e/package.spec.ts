@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from './lab.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
-const MANUAL = readFileSync(`${ROOT}docs/PACKAGE.md`, 'utf8');
+const MANUAL = readFileSync(`${ROOT}docs/reference/package.md`, 'utf8');
 const [, EXAMPLE, PRINTED] = /```js\n([\s\S]*?)```\n\nIt prints\n\n```\n([\s\S]*?)```/.exec(MANUAL)!;
 
 /** Somebody's own project, which is gone after the test. */

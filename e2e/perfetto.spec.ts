@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { runSeedOnBoth } from '../src/sim/search/run-seed.ts';
-import { exportCourse } from '../src/trace/exports/exports.ts';
+import { runSeedOnBoth } from '../src/core/search/run-seed.ts';
+import { exportCourse } from '../src/core/trace/exports/exports.ts';
 import { findOther } from '../tools/other-programs.mjs';
 import { APP } from './playwright-config.ts';
 

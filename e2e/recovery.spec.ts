@@ -1,5 +1,5 @@
 // Recovery entry by entry (D7): reached from the node and from its event, walked by keyboard, a torn tail and a checkpoint among what is told.
-import { WORLDS } from '../src/scenario/worlds.ts';
+import { WORLDS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
 const ready = (id: string): string => WORLDS.find((w) => w.id === id)!.text;

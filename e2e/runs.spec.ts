@@ -1,7 +1,7 @@
 // My runs: several are kept, opened, renamed, saved and deleted; one goes on in another tab, also where the server is a plain http one.
 import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
-import { courseLesson } from '../src/lessons/index.ts';
+import { courseLesson } from '../src/features/lessons/model/index.ts';
 import { CALM, expect, Lab, test, watchErrors } from './lab.ts';
 import { APP_PORT, BASE, BROWSER } from './playwright-config.ts';
 

@@ -1,5 +1,5 @@
 // The page as a screen reader has it: roles, names, the focus, and what is said; by keys alone.
-import { LESSONS, plainText, type Lesson, type Question } from '../src/lessons/index.ts';
+import { LESSONS, plainText, type Lesson, type Question } from '../src/features/lessons/model/index.ts';
 import { Hands } from './hands.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 import type { Locator, Page } from '@playwright/test';

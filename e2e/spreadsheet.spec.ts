@@ -5,11 +5,11 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
 import { csvParseRows } from 'd3-dsv';
-import { measureValue, type Sweep } from '../src/sim/measure/sweep.ts';
-import { drain } from '../src/history/searching.ts';
-import { DEFAULT_CONFIG } from '../src/sim/config.ts';
+import { measureValue, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { drain } from '../src/core/history/searching.ts';
+import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { csvText, type Cell } from '../src/ui/kit/csv.ts';
-import { csvOf } from '../src/ui/measure/csv.ts';
+import { csvOf } from '../src/features/sweep/ui/csv.ts';
 import { findOther } from '../tools/other-programs.mjs';
 
 /** Calc's import options: separator, quote, UTF-8, first line, column formats, language, quoted cells as text, dates are detected. */

@@ -2,23 +2,23 @@
 // saved. Nothing is asked for from anywhere, and what is written in a trace stays text.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { onlyTitle, type About } from '../src/history/about.ts';
+import { onlyTitle, type About } from '../src/core/history/about.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { BrowserContext } from '@playwright/test';
 import { printDigest } from '../src/base/digest.ts';
-import { Moment } from '../src/history/moment.ts';
-import type { Run } from '../src/history/run.ts';
-import { LESSONS, scenarioAt } from '../src/lessons/index.ts';
-import { openScenario } from '../src/scenario/open-scenario.ts';
-import { WORLDS } from '../src/scenario/worlds.ts';
-import type { JournalEntry, RunHeader } from '../src/sim/inputs.ts';
-import { runSeed } from '../src/sim/search/run-seed.ts';
-import { courseOf, execute } from '../src/trace/exports/executed.ts';
-import { fillPage, MAX_PAGE_BYTES, TEMPLATE_NAME } from '../src/trace/stand-alone.ts';
-import { readTrace, writeTrace, type DigestAt } from '../src/trace/trace-file.ts';
+import { Moment } from '../src/core/history/moment.ts';
+import type { Run } from '../src/core/history/run.ts';
+import { LESSONS, scenarioAt } from '../src/features/lessons/model/index.ts';
+import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { WORLDS } from '../src/core/scenario/worlds.ts';
+import type { JournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
+import { runSeed } from '../src/core/search/run-seed.ts';
+import { courseOf, execute } from '../src/core/trace/exports/executed.ts';
+import { fillPage, MAX_PAGE_BYTES, TEMPLATE_NAME } from '../src/core/trace/stand-alone.ts';
+import { readTrace, writeTrace, type DigestAt } from '../src/core/trace/trace-file.ts';
 import { expect, test, type Lab } from './lab.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));

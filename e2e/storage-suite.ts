@@ -1,11 +1,18 @@
 // The storage contract suite and the forced losses, in a worker of a real browser: IndexedDB, files with synchronous access handles, Cache API. Each case has names of its own, which are deleted afterwards.
-import { DEFAULT_CONFIG } from '../src/sim/config.ts';
-import { indexedDbSubject } from '../src/storage/contract-parts.ts';
-import { CONTRACT } from '../src/storage/contract.ts';
-import { durableRows, execute, Lab } from '../src/storage/lab.ts';
-import { rowText } from '../src/storage/rows.ts';
-import { openStore } from '../src/storage/browser.ts';
-import { corruptRow, deleteDatabase, deleteMarker, deleteRowsOf, deleteSecondCopy, truncateSecondCopy } from '../src/storage/tampering.ts';
+import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
+import { indexedDbSubject } from '../src/runtime/storage/testing/contract-parts.ts';
+import { CONTRACT } from '../src/runtime/storage/testing/contract.ts';
+import { durableRows, execute, Lab } from '../src/runtime/storage/testing/lab.ts';
+import { rowText } from '../src/runtime/storage/rows.ts';
+import { openStore } from '../src/runtime/storage/browser.ts';
+import {
+  corruptRow,
+  deleteDatabase,
+  deleteMarker,
+  deleteRowsOf,
+  deleteSecondCopy,
+  truncateSecondCopy,
+} from '../src/runtime/storage/testing/tampering.ts';
 
 export interface SuiteResult {
   readonly cases: readonly { readonly name: string; readonly error: string | null }[];

@@ -1,8 +1,8 @@
 // Time goes both ways: events are stepped over and taken back, the whole run is scrubbed, and coming forward again gives the same to the byte.
-import { onlyTitle } from '../src/history/about.ts';
-import { openScenario } from '../src/scenario/open-scenario.ts';
-import { makeWorld } from '../src/sim/world.ts';
-import { writeTrace, type DigestAt } from '../src/trace/trace-file.ts';
+import { onlyTitle } from '../src/core/history/about.ts';
+import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { makeWorld } from '../src/core/sim/world.ts';
+import { writeTrace, type DigestAt } from '../src/core/trace/trace-file.ts';
 import { CALM, expect, test } from './lab.ts';
 
 const MANY_EVENTS = 120_000;

@@ -1,7 +1,7 @@
 // The user's work survives a second tab, a closed tab, dropped files and a move to another browser.
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { courseLesson } from '../src/lessons/index.ts';
+import { courseLesson } from '../src/features/lessons/model/index.ts';
 import { dropFiles } from './drop-files.ts';
 import { expect, Lab, test } from './lab.ts';
 import { begin, pass } from './lesson-hands.ts';

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { countValue } from './arguments.ts';
-import { readCommandLine, type Options } from './synod/command-line.ts';
-import { COMMAND_NAMES, COMMANDS } from './synod/help.ts';
-import { runNode, useTempFolder } from './synod/testing.ts';
+import { countValue } from '../src/cli/arguments.ts';
+import { readCommandLine, type Options } from '../src/cli/command-line.ts';
+import { COMMAND_NAMES, COMMANDS } from '../src/cli/help.ts';
+import { runNode, useTempFolder } from '../src/cli/testing.ts';
 
 const { folder, at } = useTempFolder();
 

@@ -11,7 +11,7 @@ import type {} from '../src/app/console.ts';
 import type { InBrowser } from './bench-browser.ts';
 import type { Figure } from './bench-sections.ts';
 import { findBrowser } from './browser.mjs';
-import { serveFolder } from './static-server.mjs';
+import { serveFolder } from '../src/cli/static-server.mjs';
 
 /** The clients think for so long that 100× is about 85,000 events a second. */
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';

@@ -22,7 +22,7 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 const ENTRIES = {
   'bench-page': here('./bench-page.ts'),
   'bench-worker': here('./bench-worker.ts'),
-  stored: here('../src/worker/main.ts'),
+  stored: here('../src/app/engine-worker.ts'),
   unstored: here('./bench-without-storage.ts'),
 };
 const SEEKS = 300;

@@ -1,5 +1,5 @@
 // The bench's page: starts the workers and talks to them as the page of the app does; called from outside by tools/bench-browser.ts.
-import type { Config } from '../src/sim/config.ts';
+import type { Config } from '../src/core/sim/config.ts';
 import type { Figure, Measure } from './bench-sections.ts';
 
 /** What the engine's worker did: of every round the events and milliseconds, then the seeks. */

@@ -2,15 +2,15 @@
 // Node and for a worker of the browser alike: only the platform's clock is used, nothing of files or pages.
 import { Heap } from '../src/base/heap.ts';
 import { below, makeStream } from '../src/base/prng.ts';
-import { NO_FAULTS } from '../src/explore/bounds.ts';
-import { explore } from '../src/explore/explore.ts';
-import { Moment } from '../src/history/moment.ts';
-import { Timeline } from '../src/history/timeline.ts';
-import { openScenario } from '../src/scenario/open-scenario.ts';
-import { Checks } from '../src/sim/checks/checks.ts';
-import { DEFAULT_CONFIG, type Config } from '../src/sim/config.ts';
-import type { Agenda, Scheduled } from '../src/sim/agenda.ts';
-import { makeWorld } from '../src/sim/world.ts';
+import { NO_FAULTS } from '../src/core/search/bounds.ts';
+import { explore } from '../src/features/explore/model/explore.ts';
+import { Moment } from '../src/core/history/moment.ts';
+import { Timeline } from '../src/core/history/timeline.ts';
+import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { Checks } from '../src/protocols/paxos/checks/checks.ts';
+import { DEFAULT_CONFIG, type Config } from '../src/core/sim/config.ts';
+import type { Agenda, Scheduled } from '../src/core/sim/agenda.ts';
+import { makeWorld } from '../src/core/sim/world.ts';
 
 /** The run that is measured: the default cluster under a load that keeps its window busy. */
 export const CONFIG: Config = { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 2_000, lossPpm: 1_000 };

@@ -4,8 +4,8 @@
 // --page for the whole page at 100× and nothing else.
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Timeline } from '../src/history/timeline.ts';
-import { countValue, parseArguments, readArgumentsOrExit, UsageError } from './arguments.ts';
+import { Timeline } from '../src/core/history/timeline.ts';
+import { countValue, parseArguments, readArgumentsOrExit, UsageError } from '../src/cli/arguments.ts';
 import { inApp } from './bench-app.ts';
 import { inBrowser } from './bench-browser.ts';
 import { CONFIG, exploring, forgetPlans, perEvent, seeking, seeksIn, type Figure } from './bench-sections.ts';

@@ -4,7 +4,17 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { ROOT, run, VITE } from './setup.mjs';
 
-const SOURCES = ['src', 'public', 'tools', 'index.html', 'vite.config.ts', 'tsconfig.json', 'package.json', 'package-lock.json'];
+const SOURCES = [
+  'src',
+  'public',
+  'tools',
+  'docs/reference/lessons.md',
+  'index.html',
+  'vite.config.ts',
+  'tsconfig.json',
+  'package.json',
+  'package-lock.json',
+];
 /** Holds the hashes of the sources and the output of the last successful build. */
 const STAMP = `${ROOT}node_modules/.synod-build`;
 

@@ -1,18 +1,18 @@
-// Generates the files of a corpus with the current engine. src/trace/FORMAT.md describes the layout.
-import type { Source } from '../src/engines/engine.ts';
-import { onlyTitle } from '../src/history/about.ts';
-import { LESSONS } from '../src/lessons/index.ts';
-import { lastStops, scenarioAt } from '../src/lessons/script.ts';
-import { LESSON_TEXTS } from '../src/lessons/texts.ts';
-import { READY_ASSIGNMENTS } from '../src/scenario/assignments.ts';
-import { WORLDS } from '../src/scenario/worlds.ts';
-import { runSeed, SEARCH_DEFAULTS } from '../src/sim/search/run-seed.ts';
-import { execute, type Course } from '../src/trace/exports/executed.ts';
-import { writeTrace, type DigestAt } from '../src/trace/trace-file.ts';
-import { handInOf } from '../src/worker/hand-in-testing.ts';
-import { TRIED } from '../src/worker/solutions-testing.ts';
-import { assignmentOf } from '../src/worker/traces/assignment-of.ts';
-import { openSource } from '../src/worker/traces/opened.ts';
+// Generates the files of a corpus with the current engine. docs/reference/trace-format.md describes the layout.
+import type { Source } from '../src/runtime/engines/engine.ts';
+import { onlyTitle } from '../src/core/history/about.ts';
+import { LESSONS } from '../src/features/lessons/model/index.ts';
+import { lastStops, scenarioAt } from '../src/features/lessons/model/script.ts';
+import { LESSON_TEXTS } from '../src/features/lessons/model/texts.ts';
+import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
+import { WORLDS } from '../src/core/scenario/worlds.ts';
+import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
+import { execute, type Course } from '../src/core/trace/exports/executed.ts';
+import { writeTrace, type DigestAt } from '../src/core/trace/trace-file.ts';
+import { handInOf } from '../src/features/homework/job/hand-in-testing.ts';
+import { TRIED } from '../src/features/homework/job/solutions-testing.ts';
+import { assignmentOf } from '../src/features/homework/job/assignment-of.ts';
+import { openSource } from '../src/runtime/traces/opened.ts';
 
 const SEEDS_PER_PROTOCOL = 30;
 /** Most worlds end just before the behavior that they demonstrate, so their traces continue. */

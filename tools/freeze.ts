@@ -4,13 +4,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
-import { FROZEN_VERSIONS } from '../src/engines/load.ts';
-import { ENGINE_VERSION } from '../src/trace/version.ts';
-import { parseArguments, readArgumentsOrExit } from './arguments.ts';
+import { FROZEN_VERSIONS } from '../src/runtime/engines/load.ts';
+import { ENGINE_VERSION } from '../src/core/trace/version.ts';
+import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
-const ENTRY = fileURLToPath(new URL('../src/worker/engine.ts', import.meta.url));
-const FILE = `src/engines/engine-${ENGINE_VERSION}.frozen.js`;
+const ENTRY = fileURLToPath(new URL('../src/runtime/host/engine.ts', import.meta.url));
+const FILE = `src/runtime/engines/engine-${ENGINE_VERSION}.frozen.js`;
 
 readArgumentsOrExit(`npm run freeze\n\n  Builds the current engine into ${FILE}.`, (args) => parseArguments(args, { command: 'freeze' }));
 
@@ -34,4 +34,4 @@ if (file?.type !== 'chunk' || outputs.length !== 1 || file.imports.length + file
 writeFileSync(ROOT + FILE, `// Engine ${ENGINE_VERSION}, built by npm run freeze. Never edited by hand.\n${file.code}`);
 const bytes = readFileSync(ROOT + FILE);
 console.log(`${FILE}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes).length / 1000)} kB packed`);
-if (!FROZEN_VERSIONS.includes(ENGINE_VERSION)) console.log(`Name it in src/engines/load.ts: nothing loads it yet.`);
+if (!FROZEN_VERSIONS.includes(ENGINE_VERSION)) console.log(`Name it in src/runtime/engines/load.ts: nothing loads it yet.`);

@@ -3,12 +3,12 @@
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ProtocolName } from '../src/sim/config.ts';
-import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type Outcome } from '../src/sim/search/run-seed.ts';
-import { shrink, type Found } from '../src/sim/search/shrink.ts';
-import { countOutcome, emptyTally, marksByCount, mergeTallies, type Tally } from '../src/sim/search/tally.ts';
-import { describeSwitch, switchesOf, type AnySwitch } from '../src/sim/switches.ts';
-import { foundTitle, toScenario } from '../src/scenario/write-scenario.ts';
+import type { ProtocolName } from '../src/core/sim/config.ts';
+import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type Outcome } from '../src/core/search/run-seed.ts';
+import { shrink, type Found } from '../src/core/search/shrink.ts';
+import { countOutcome, emptyTally, marksByCount, mergeTallies, type Tally } from '../src/core/search/tally.ts';
+import { describeSwitch, switchesOf, type AnySwitch } from '../src/core/sim/switches.ts';
+import { foundTitle, toScenario } from '../src/core/scenario/write-scenario.ts';
 import {
   choiceValue,
   countValue,
@@ -18,7 +18,7 @@ import {
   readArgumentsOrExit,
   textValue,
   UsageError,
-} from './arguments.ts';
+} from '../src/cli/arguments.ts';
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
 import { digestText, printDigest } from '../src/base/digest.ts';
-import { htmlOf, paragraphs } from '../src/handouts/markup.ts';
-import type { Question } from '../src/lessons/lesson.ts';
-import { parseLesson } from '../src/lessons/parse-lesson.ts';
-import { textFrom } from '../src/state/file-text.ts';
+import { htmlOf, paragraphs } from '../src/features/handouts/model/markup.ts';
+import type { Question } from '../src/features/lessons/model/lesson.ts';
+import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
+import { textFrom } from '../src/ui/state/file-text.ts';
 
 /** Digests of `meaningOf`, computed with the parser and HTML renderer of that release. */
 const RELEASED: Readonly<Record<string, string>> = {

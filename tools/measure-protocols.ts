@@ -1,10 +1,10 @@
 // The comparisons of protocols for `npm run measure`: the reports of the page's dialog “Compare”, as Markdown.
 import { ok, refuse, type Result } from '../src/base/result.ts';
-import { compare } from '../src/compare/compare.ts';
-import { TOPICS } from '../src/compare/comparison.ts';
-import { otherEngine, readComparison } from '../src/compare/links.ts';
-import { reportAsMarkdown } from '../src/compare/markdown.ts';
-import { drain } from '../src/history/searching.ts';
+import { compare } from '../src/features/compare/model/compare.ts';
+import { TOPICS } from '../src/features/compare/model/comparison.ts';
+import { otherEngine, readComparison } from '../src/features/compare/model/links.ts';
+import { reportAsMarkdown } from '../src/features/compare/model/markdown.ts';
+import { drain } from '../src/core/history/searching.ts';
 
 /** `asked`: a topic, or a link to a comparison. */
 export function comparisonText(asked: string): Result<string> {

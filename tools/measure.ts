@@ -1,18 +1,18 @@
 // npm run measure: the figures that arguments are about, each measured on the real engine in virtual time: messages and round trips per command,
 // what churn costs, throughput and latency by disk and sync policy and what a crash then costs, the pause of a change of members, recovery
 // with and without checkpoints. Deterministic: the same tables on every machine.
-import { drain } from '../src/history/searching.ts';
+import { drain } from '../src/core/history/searching.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
-import { TOPICS } from '../src/compare/comparison.ts';
-import { DEFAULT_CONFIG, type Config } from '../src/sim/config.ts';
-import { DEVICES } from '../src/sim/devices.ts';
-import type { EventRecord } from '../src/sim/events.ts';
-import type { Input } from '../src/sim/inputs.ts';
-import { Meter } from '../src/sim/measure/meter.ts';
-import { foresee, predict } from '../src/sim/measure/model.ts';
-import { measureValue, type Sweep } from '../src/sim/measure/sweep.ts';
-import { makeWorld, type World } from '../src/sim/world.ts';
-import { parseArguments, readArgumentsOrExit } from './arguments.ts';
+import { TOPICS } from '../src/features/compare/model/comparison.ts';
+import { DEFAULT_CONFIG, type Config } from '../src/core/sim/config.ts';
+import { DEVICES } from '../src/core/sim/devices.ts';
+import type { EventRecord } from '../src/core/sim/events.ts';
+import type { Input } from '../src/core/sim/inputs.ts';
+import { Meter } from '../src/core/metrics/meter.ts';
+import { foresee, predict } from '../src/core/metrics/model.ts';
+import { measureValue, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { makeWorld, type World } from '../src/core/sim/world.ts';
+import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { comparisonText } from './measure-protocols.ts';
 
 const WARM_UP = ms(2_000);

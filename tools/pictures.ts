@@ -6,7 +6,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
-import { readArgumentsOrExit } from './arguments.ts';
+import { readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { requireBrowser } from './browser.mjs';
 import { chosenOf, readOptions, USAGE, type Options } from './pictures/command-line.ts';
 import { STATES } from './pictures/states.ts';

@@ -1,21 +1,21 @@
-// Files saved with a released version must keep working. released/engine-N/ is the corpus of engine N (src/trace/FORMAT.md).
+// Files saved with a released version must keep working. released/engine-N/ is the corpus of engine N (docs/reference/trace-format.md).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { chooseEngine, violatesWithAllRulesOn } from '../src/engines/choose-engine.ts';
-import { engineOf } from '../src/engines/engine-of.ts';
-import type { Source, Traces } from '../src/engines/engine.ts';
-import { engineFor, FROZEN_VERSIONS, loadEngine } from '../src/engines/load.ts';
-import { READY_ASSIGNMENTS } from '../src/scenario/assignments.ts';
-import { withEngine } from '../src/scenario/engine-line.ts';
-import { DEFAULT_CONFIG, isBroken } from '../src/sim/config.ts';
-import { EXPORTS } from '../src/trace/exports/exports.ts';
-import { ENGINE_VERSION } from '../src/trace/version.ts';
-import { must } from '../src/worker/handler-context.ts';
-import { inLaterSynod } from '../src/worker/later-testing.ts';
-import { tracesOf } from '../src/worker/traces/traces-of.ts';
+import { chooseEngine, violatesWithAllRulesOn } from '../src/runtime/engines/choose-engine.ts';
+import { engineOf } from '../src/runtime/engines/engine-of.ts';
+import type { Source, Traces } from '../src/runtime/engines/engine.ts';
+import { engineFor, FROZEN_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
+import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
+import { withEngine } from '../src/core/scenario/engine-line.ts';
+import { DEFAULT_CONFIG, isBroken } from '../src/core/sim/config.ts';
+import { EXPORTS } from '../src/core/trace/exports/exports.ts';
+import { ENGINE_VERSION } from '../src/core/trace/version.ts';
+import { must } from '../src/runtime/host/handler-context.ts';
+import { inLaterSynod } from '../src/runtime/host/later-testing.ts';
+import { tracesOf } from '../src/runtime/traces/traces-of.ts';
 import { corpusFiles } from './corpus.ts';
-import { runCliWithFallback } from './synod/testing.ts';
+import { runCliWithFallback } from '../src/cli/testing.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
@@ -52,7 +52,7 @@ describe('released runs', () => {
     expect(runs.length).toBeGreaterThan(100);
     const help =
       engineFor(engine) === ENGINE_VERSION
-        ? `This change makes runs of engine ${engine} go another way. If that is meant: at the commit before it, npm run freeze and commit the file; then raise ENGINE_VERSION (src/trace/version.ts) together with the change.`
+        ? `This change makes runs of engine ${engine} go another way. If that is meant: at the commit before it, npm run freeze and commit the file; then raise ENGINE_VERSION (src/core/trace/version.ts) together with the change.`
         : `The frozen engine ${engine} does not run as engine ${engine} did: its file, or what it is given, has changed.`;
     expect(await unequal(runs, tracesOf), help).toEqual([]);
   });
@@ -78,15 +78,15 @@ describe('released runs', () => {
     for (const engine of RELEASED.filter((e) => e < ENGINE_VERSION))
       expect(
         FROZEN_VERSIONS,
-        `Engine ${engine} is released and not frozen: its runs cannot be opened any more. At its last commit, npm run freeze; then name the file in src/engines/load.ts.`,
+        `Engine ${engine} is released and not frozen: its runs cannot be opened any more. At its last commit, npm run freeze; then name the file in src/runtime/engines/load.ts.`,
       ).toContain(engine);
     for (const engine of FROZEN_VERSIONS) expect((await loadEngine(engine)).engine).toBe(engine);
   });
 
   it('open whole after a deliberate change of the engine', { tags: ['slow'] }, async () => {
     const later = await inLaterSynod(async () => ({
-      tracesOf: (await import('../src/worker/traces/traces-of.ts')).tracesOf,
-      today: (await import('../src/worker/traces/today.ts')).traces,
+      tracesOf: (await import('../src/runtime/traces/traces-of.ts')).tracesOf,
+      today: (await import('../src/runtime/traces/today.ts')).traces,
     }));
     const runs = FROZEN_VERSIONS.flatMap(runsOf);
     expect(verdict(later.today, runs[0]!)).toMatch(/differs at event|The run stops/);
@@ -130,7 +130,7 @@ it('released lessons run without mistakes', async () => {
 
 describe('the corpus of the current engine', () => {
   it('has traces of both protocols, scenarios, lessons and a submission for each built-in assignment', () => {
-    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx tools/save-corpus.ts (src/trace/FORMAT.md, Engines).`;
+    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx tools/save-corpus.ts (docs/reference/trace-format.md, Engines).`;
     const traces = runsOf(ENGINE_VERSION);
     const submissions = filesOf(ENGINE_VERSION, '.synod', 'assignments/');
     for (const protocol of ['multi-paxos', 'raft'])

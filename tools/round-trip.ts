@@ -1,19 +1,19 @@
 // One round trip: a run is executed, acted in so that it forks, written about, saved, opened, executed again; the digests of every branch must be
 // equal at every interval and at its tip, and saved again it must be the same run. Runs in Node and, the same code, in a browser (e2e/round-trips.ts).
 import { digestText, printDigest } from '../src/base/digest.ts';
-import { onlyTitle } from '../src/history/about.ts';
-import type { Branch } from '../src/history/branch.ts';
-import type { Moment } from '../src/history/moment.ts';
-import { restore } from '../src/history/restore.ts';
-import { drain } from '../src/history/searching.ts';
-import type { Run } from '../src/history/run.ts';
-import { Timeline } from '../src/history/timeline.ts';
-import { LESSONS, lastStops, scenarioAt } from '../src/lessons/index.ts';
-import { openScenario } from '../src/scenario/open-scenario.ts';
-import { WORLDS } from '../src/scenario/worlds.ts';
-import type { JournalEntry, RunHeader } from '../src/sim/inputs.ts';
-import { runSeed } from '../src/sim/search/run-seed.ts';
-import { readTrace, writeTrace, type DigestAt } from '../src/trace/trace-file.ts';
+import { onlyTitle } from '../src/core/history/about.ts';
+import type { Branch } from '../src/core/history/branch.ts';
+import type { Moment } from '../src/core/history/moment.ts';
+import { restore } from '../src/core/history/restore.ts';
+import { drain } from '../src/core/history/searching.ts';
+import type { Run } from '../src/core/history/run.ts';
+import { Timeline } from '../src/core/history/timeline.ts';
+import { LESSONS, lastStops, scenarioAt } from '../src/features/lessons/model/index.ts';
+import { openScenario } from '../src/core/scenario/open-scenario.ts';
+import { WORLDS } from '../src/core/scenario/worlds.ts';
+import type { JournalEntry, RunHeader } from '../src/core/sim/inputs.ts';
+import { runSeed } from '../src/core/search/run-seed.ts';
+import { readTrace, writeTrace, type DigestAt } from '../src/core/trace/trace-file.ts';
 
 export interface RoundTrip {
   readonly name: string;

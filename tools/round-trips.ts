@@ -1,6 +1,6 @@
 // npm run round-trips [-- --seeds 1..1000]: every ready world, every lesson, and random runs by their seeds: saved, opened, executed again, and the
 // digests compared. Exit 1 where one differs.
-import { parseArguments, rangeValue, readArgumentsOrExit } from './arguments.ts';
+import { parseArguments, rangeValue, readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { READY, tripOfReady, tripOfSeed, type RoundTrip } from './round-trip.ts';
 
 function main(): number {

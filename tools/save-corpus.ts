@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { ENGINE_VERSION } from '../src/trace/version.ts';
+import { ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { corpusFiles } from './corpus.ts';
 
 const defaultFolder = fileURLToPath(new URL(`released/engine-${ENGINE_VERSION}`, import.meta.url));

@@ -1,6 +1,6 @@
 // The built app under some path, as a school's server would have it: for the journeys. It takes a port that is free, and says which.
 import { ROOT } from './setup.mjs';
-import { serveFolder } from './static-server.mjs';
+import { serveFolder } from '../src/cli/static-server.mjs';
 
 const [base = '/courses/paxos/'] = process.argv.slice(2);
 const server = serveFolder(`${ROOT}dist`, base);

@@ -92,7 +92,7 @@ describe('on simulated Windows', () => {
   });
 
   it('checks out LF line endings with core.autocrlf=true', () => {
-    const files = ['src/lessons/course/gaps.md', 'src/paxos/SPEC.md', 'tools/start.mjs', '.ci/run'];
+    const files = ['src/features/lessons/model/course/gaps.md', 'src/protocols/paxos/SPEC.md', 'tools/start.mjs', '.ci/run'];
     execFileSync('git', ['-c', 'core.autocrlf=true', 'checkout-index', `--prefix=${project}/clone/`, ...files]);
     expect(files.filter((file) => readFileSync(join(project, 'clone', file), 'utf8').includes('\r'))).toEqual([]);
   });

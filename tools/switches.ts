@@ -2,11 +2,11 @@
 // another seed), and how small the found history becomes. Exit 1 where a search does not find it within its seeds. All figures are measured.
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { ProtocolName } from '../src/sim/config.ts';
-import { runSeed, SEARCH_DEFAULTS } from '../src/sim/search/run-seed.ts';
-import { shrink, type Found } from '../src/sim/search/shrink.ts';
-import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../src/sim/switches.ts';
-import { choiceValue, countValue, parseArguments, readArgumentsOrExit } from './arguments.ts';
+import type { ProtocolName } from '../src/core/sim/config.ts';
+import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
+import { shrink, type Found } from '../src/core/search/shrink.ts';
+import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../src/core/sim/switches.ts';
+import { choiceValue, countValue, parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 

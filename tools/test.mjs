@@ -1,4 +1,4 @@
-// Runs one tier of checks and tests (docs/DEVELOPMENT.md). Continues after a failure, and ends with the line `N passed, N failed`.
+// Runs one tier of checks and tests (docs/development/testing.md). Continues after a failure, and ends with the line `N passed, N failed`.
 import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { text } from 'node:stream/consumers';

@@ -1,8 +1,8 @@
 // The package's interface as a program uses it. The manual's example is run from the installed package (e2e/package.spec.ts).
 import { describe, expect, it } from 'vitest';
-import { WORLDS } from '../scenario/worlds.ts';
-import { courseOf, execute } from '../trace/exports/executed.ts';
-import { readTrace } from '../trace/trace-file.ts';
+import { WORLDS } from '../core/scenario/worlds.ts';
+import { courseOf, execute } from '../core/trace/exports/executed.ts';
+import { readTrace } from '../core/trace/trace-file.ts';
 import { makeWorld, type World } from './index.ts';
 
 const CLUSTER = 'title Three\ncluster 3 exact seed=7\n';

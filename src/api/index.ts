@@ -1,5 +1,5 @@
 // What `import … from 'synod'` gives: a world to step, read and check from a program. The types stand here, and nothing of the engine's own is in them,
-// so that they stay as they are while the engine changes. docs/PACKAGE.md is the manual. The package's types are made of this file alone.
+// so that they stay as they are while the engine changes. docs/reference/package.md is the manual. The package's types are made of this file alone.
 import { LiveWorld } from './live-world.ts';
 
 /**

@@ -1,15 +1,15 @@
 // The world behind the interface of the package: a scenario's script that goes on for as long as somebody has lines for it.
 import type { Result } from '../base/result.ts';
 import { nameOf } from '../base/units.ts';
-import { onlyTitle } from '../history/about.ts';
-import { holds, parseCondition } from '../scenario/condition.ts';
-import { parseLines, type Block } from '../scenario/parse-scenario.ts';
-import { asksForEvents, headerOf, runBlock } from '../scenario/run-scenario.ts';
-import { readScenario } from '../scenario/scenario-json.ts';
-import { Script } from '../scenario/script.ts';
-import { worldText } from '../scenario/worlds.ts';
-import { describe } from '../trace/describe.ts';
-import { writeTrace } from '../trace/trace-file.ts';
+import { onlyTitle } from '../core/history/about.ts';
+import { holds, parseCondition } from '../core/scenario/condition.ts';
+import { parseLines, type Block } from '../core/scenario/parse-scenario.ts';
+import { asksForEvents, headerOf, runBlock } from '../core/scenario/run-scenario.ts';
+import { readScenario } from '../core/scenario/scenario-json.ts';
+import { Script } from '../core/scenario/script.ts';
+import { worldText } from '../core/scenario/worlds.ts';
+import { describe } from '../core/narration/describe.ts';
+import { writeTrace } from '../core/trace/trace-file.ts';
 import type { Event, State, Violation, World } from './index.ts';
 import { readState } from './read-state.ts';
 

@@ -1,11 +1,11 @@
 // A running world as the plain data that the package's interface promises: what is so, by the same readers as the page's pictures.
 import { nameOf, type Slot } from '../base/units.ts';
-import type { Runner } from '../scenario/runner.ts';
-import { printMessage } from '../sim/messages/table.ts';
-import type { CellFrame, LogFrame } from '../view/frame.ts';
-import { MAX_SLOTS, projectLog } from '../view/project-log.ts';
-import { leaderOf, projectNode } from '../view/project-node.ts';
-import { viewOf } from '../view/protocol-view.ts';
+import type { Runner } from '../core/scenario/runner.ts';
+import { printMessage } from '../core/sim/messages/table.ts';
+import type { CellFrame, LogFrame } from '../core/view/frame.ts';
+import { MAX_SLOTS, projectLog } from '../core/view/project-log.ts';
+import { leaderOf, projectNode } from '../core/view/project-node.ts';
+import { viewOf } from '../core/view/protocol-view.ts';
 import type { LogSlot, NodeState, State } from './index.ts';
 
 export function readState(runner: Runner): State {

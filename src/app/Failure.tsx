@@ -1,6 +1,6 @@
 // Replaces the page after a rendering error that no panel's boundary caught. The engine runs in its worker and is not affected.
 import type { ReactNode } from 'react';
-import { save } from '../state/actions.ts';
+import { save } from '../ui/state/actions.ts';
 import { Button } from '../ui/kit/Button.tsx';
 import './failure.css';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Frame } from '../view/frame.ts';
-import type { RunFrame } from '../worker/protocol.ts';
+import type { Frame } from '../core/view/frame.ts';
+import type { RunFrame } from '../runtime/host/protocol.ts';
 import { readAddress, slugOf, titleOf, traceIn, writeAddress } from './address.ts';
 
 describe('the address', () => {

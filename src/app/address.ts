@@ -1,19 +1,19 @@
 // The page's title and address name the moment shown: `#world=the-leader-dies&event=1204`. While the run goes on at its end the address says
 // `&now`, so that loading the page again resumes there; without it, opening the address goes to that moment. Written rarely, never pushed:
-// "back" leaves the page, as it should. An address may also carry a whole run (`#trace=…&event=1204`, state/link.ts): it is opened, and then
+// "back" leaves the page, as it should. An address may also carry a whole run (`#trace=…&event=1204`, ui/state/link.ts): it is opened, and then
 // taken out of the address, so that loading the page again resumes.
 import { formatTime } from '../base/units.ts';
-import { seek } from '../state/actions.ts';
-import { asksEmbed } from '../state/alone.ts';
-import { asksMeasurement } from '../state/asks-measurement.ts';
-import { openDialog, setEmbed, useChoices, whatIfPart } from '../state/choices.ts';
-import { engine } from '../state/engine.ts';
-import { openKept } from '../state/files.ts';
-import { isSafari } from '../state/promise.ts';
-import { showNotice, useRunState, type RunState } from '../state/run-state.ts';
-import { cameBack } from '../state/tab.ts';
+import { seek } from '../ui/state/actions.ts';
+import { asksEmbed } from '../ui/state/alone.ts';
+import { asksMeasurement } from '../features/compare/state/asks-measurement.ts';
+import { openDialog, setEmbed, useChoices, whatIfPart } from '../ui/state/choices.ts';
+import { engine } from '../ui/state/engine.ts';
+import { openKept } from '../ui/state/files.ts';
+import { isSafari } from '../ui/state/promise.ts';
+import { showNotice, useRunState, type RunState } from '../ui/state/run-state.ts';
+import { cameBack } from '../ui/state/tab.ts';
 import { formatCount } from '../ui/kit/format.ts';
-import type { KeptRun } from '../worker/protocol.ts';
+import type { KeptRun } from '../runtime/host/protocol.ts';
 
 export interface Place {
   /** The world's title as it stands in an address: lower case, words joined. */
@@ -97,12 +97,12 @@ async function follow(hash: string, loaded = false): Promise<boolean> {
     });
   // Not on another run than the one that the link carries.
   const measures = asksMeasurement(hash) && (packed === null || elsewhere);
-  if (measures) (await import('../state/measurement-links.ts')).followMeasurementLink(hash);
+  if (measures) (await import('../features/compare/state/measurement-links.ts')).followMeasurementLink(hash);
   return elsewhere || measures || whatIf !== '';
 }
 
 async function openLessonFrom(hash: string): Promise<boolean> {
-  const { lessonInAddress, openLessonLink } = await import('../state/link.ts');
+  const { lessonInAddress, openLessonLink } = await import('../ui/state/link.ts');
   const lesson = lessonInAddress(hash);
   return lesson !== null && openLessonLink(lesson);
 }
@@ -112,7 +112,7 @@ async function followExercise(hash: string): Promise<void> {
   const given = new URLSearchParams(hash.replace(/^#/, ''));
   const level = given.get('practise');
   if (level === null) return;
-  const { beginNamed } = await import('../ui/practice/practising.ts');
+  const { beginNamed } = await import('../features/practice/ui/practising.ts');
   beginNamed(level, Number(given.get('seed')) || 1);
   openDialog('practice');
 }
@@ -120,7 +120,7 @@ async function followExercise(hash: string): Promise<void> {
 async function openFrom(packed: string, event: number | null): Promise<boolean> {
   writing.held = true;
   try {
-    const { openLink } = await import('../state/link.ts');
+    const { openLink } = await import('../ui/state/link.ts');
     return (await openLink(packed, event)).ok;
   } finally {
     writing.held = false;

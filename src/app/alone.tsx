@@ -1,19 +1,19 @@
 // Start-up of a stand-alone page: the same page, with the engine's code inside it and the run that it was made with. It keeps nothing.
-//   template + trace → alone (src/state) → worker: start → the trace executed again and compared → the moment asked for
+//   template + trace → alone (src/ui/state) → worker: start → the trace executed again and compared → the moment asked for
 import './alone-fonts.css';
-import { DEFAULT_WORLD } from '../scenario/worlds.ts';
-import { play } from '../state/actions.ts';
-import { alone, opensAsProjector } from '../state/alone.ts';
-import { useChoices } from '../state/choices.ts';
-import { connectEngine } from '../state/connect.ts';
-import { startContent } from '../state/content.ts';
-import { hearProjector } from '../state/hear-projector.ts';
-import { rememberSaved, useAsking, wouldLose } from '../state/replacing.ts';
-import { dismissNotice, showNotice, STARTING_SPEED, useRunState } from '../state/run-state.ts';
-import { worksWith } from '../state/side-workers.ts';
-import type { Fallback } from '../worker/protocol.ts';
-import { isPhone } from '../ui/shell/layout-mode.ts';
-import EngineWorker from '../worker/alone.ts?worker&inline';
+import { DEFAULT_WORLD } from '../core/scenario/worlds.ts';
+import { play } from '../ui/state/actions.ts';
+import { alone, opensAsProjector } from '../ui/state/alone.ts';
+import { useChoices } from '../ui/state/choices.ts';
+import { connectEngine } from '../ui/state/connect.ts';
+import { startContent } from '../features/lessons/state/content.ts';
+import { hearProjector } from '../features/lecture/state/hear-projector.ts';
+import { rememberSaved, useAsking, wouldLose } from '../ui/state/replacing.ts';
+import { dismissNotice, showNotice, STARTING_SPEED, useRunState } from '../ui/state/run-state.ts';
+import { worksWith } from '../ui/state/side-workers.ts';
+import type { Fallback } from '../runtime/host/protocol.ts';
+import { isPhone } from '../ui/kit/layout-mode.ts';
+import EngineWorker from './standalone-worker.ts?worker&inline';
 import { followAddress } from './address.ts';
 import { markStarted } from './console.ts';
 import { drawPage } from './draw.tsx';
@@ -90,7 +90,7 @@ function warnBeforeLoss(): void {
   });
 }
 
-// By its name the worker knows what it is for (worker/alone.ts).
+// By its name the worker knows what it is for (app/standalone-worker.ts).
 worksWith({
   search: () => new EngineWorker({ name: 'synod search' }),
   export: () => new EngineWorker({ name: 'synod export' }),

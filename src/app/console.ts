@@ -1,12 +1,12 @@
 // `synod` in the browser's console: what the page shows as values, and the same acts as its buttons. For the curious, and for tests.
-import * as actions from '../state/actions.ts';
-import { engine } from '../state/engine.ts';
-import { latestFrame, virtualNow } from '../state/frame-source.ts';
-import { useRunState } from '../state/run-state.ts';
-import type { StandAloneOptions } from '../state/stand-alone.ts';
-import type { DescribedEvent } from '../trace/described.ts';
-import type { Frame } from '../view/frame.ts';
-import type { Replies, RunFrame } from '../worker/protocol.ts';
+import * as actions from '../ui/state/actions.ts';
+import { engine } from '../ui/state/engine.ts';
+import { latestFrame, virtualNow } from '../ui/state/frame-source.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import type { StandAloneOptions } from '../features/export/state/stand-alone.ts';
+import type { DescribedEvent } from '../core/narration/described.ts';
+import type { Frame } from '../core/view/frame.ts';
+import type { Replies, RunFrame } from '../runtime/host/protocol.ts';
 
 export interface SynodConsole {
   /** Whether the page has started: it shows a run, has followed its address, and plays if it should. */
@@ -23,7 +23,7 @@ export interface SynodConsole {
   save(): Promise<Replies['save']>;
   /** The text of a stand-alone page with this run in it. */
   standAlone(options?: StandAloneOptions): Promise<string>;
-  /** Goes on at once until the condition (src/scenario, Conditions) holds. */
+  /** Goes on at once until the condition (src/core/scenario, Conditions) holds. */
   runUntil(condition: string): Promise<Replies['run-until']>;
   readonly play: typeof actions.play;
   readonly pause: typeof actions.pause;
@@ -46,7 +46,7 @@ declare global {
 }
 
 async function standAlone(options?: StandAloneOptions): Promise<string> {
-  const { makeStandAlone } = await import('../state/stand-alone.ts');
+  const { makeStandAlone } = await import('../features/export/state/stand-alone.ts');
   const { text } = await engine.request('save');
   return (await makeStandAlone(text, useRunState.getState().run?.title ?? '', options)).text();
 }

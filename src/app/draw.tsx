@@ -5,7 +5,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx';
 import { keepFocus } from '../ui/kit/focus-back.ts';
-import { Shell } from '../ui/shell/Shell.tsx';
+import { Shell } from './shell/Shell.tsx';
 import { installConsole } from './console.ts';
 import { Failure } from './Failure.tsx';
 import { listenToKeys } from './keyboard.ts';

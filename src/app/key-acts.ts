@@ -1,8 +1,8 @@
 // What each key of the table does. Where a key needs something selected and nothing is, a notice says what to do first.
-import * as actions from '../state/actions.ts';
-import type * as Bookmarks from '../state/bookmarks.ts';
-import type * as Lecture from '../state/lecture.ts';
-import type * as Windows from '../state/projector-window.ts';
+import * as actions from '../ui/state/actions.ts';
+import type * as Bookmarks from '../ui/state/bookmarks.ts';
+import type * as Lecture from '../features/lecture/state/lecture.ts';
+import type * as Windows from '../features/lecture/state/projector-window.ts';
 import {
   closeDrawer,
   DRAWERS,
@@ -15,23 +15,25 @@ import {
   togglePresenter,
   useChoices,
   type Selection,
-} from '../state/choices.ts';
-import { latestFrame } from '../state/frame-source.ts';
-import { KEYS, type KeyName } from '../state/keys.ts';
-import { showNotice, useRunState } from '../state/run-state.ts';
-import { crashAtNextWrite } from '../state/until.ts';
-import { arrivalOrder } from '../view/flights.ts';
-import type { FlightFrame, NodeFrame } from '../view/frame.ts';
-import { chooseFile } from '../ui/shell/OpenFile.tsx';
-import { nextSpeed } from '../ui/transport/Speed.tsx';
+} from '../ui/state/choices.ts';
+import { latestFrame } from '../ui/state/frame-source.ts';
+import { KEYS, type KeyName } from '../ui/state/keys.ts';
+import { showNotice, useRunState } from '../ui/state/run-state.ts';
+import { crashAtNextWrite } from '../ui/state/until.ts';
+import { arrivalOrder } from '../core/view/flights.ts';
+import type { FlightFrame, NodeFrame } from '../core/view/frame.ts';
+import { chooseFile } from '../ui/kit/OpenFile.tsx';
+import { nextSpeed } from '../ui/panels/transport/Speed.tsx';
 import { focusTarget, nextPart } from './focus.ts';
 
 const fire = (done: Promise<unknown>): void => void done;
 
 /** Their code comes when it is first wanted. */
-const withBookmarks = (act: (of: typeof Bookmarks) => Promise<void>): void => fire(import('../state/bookmarks.ts').then(act));
-const withWindows = (act: (of: typeof Windows) => Promise<void> | void): void => fire(import('../state/projector-window.ts').then(act));
-const withLecture = (act: (of: typeof Lecture) => Promise<void> | void): void => fire(import('../state/lecture.ts').then(act));
+const withBookmarks = (act: (of: typeof Bookmarks) => Promise<void>): void => fire(import('../ui/state/bookmarks.ts').then(act));
+const withWindows = (act: (of: typeof Windows) => Promise<void> | void): void =>
+  fire(import('../features/lecture/state/projector-window.ts').then(act));
+const withLecture = (act: (of: typeof Lecture) => Promise<void> | void): void =>
+  fire(import('../features/lecture/state/lecture.ts').then(act));
 
 export const ACTS: Readonly<Record<Exclude<KeyName, 'node' | 'drawer'>, () => void>> = {
   play: () => fire(actions.togglePlay()),

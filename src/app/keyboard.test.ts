@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { KEY_NAMES, keySpec } from '../state/keys.ts';
-import type { FlightFrame } from '../view/frame.ts';
+import { KEY_NAMES, keySpec } from '../ui/state/keys.ts';
+import type { FlightFrame } from '../core/view/frame.ts';
 import { flightAfter } from './key-acts.ts';
 import { keptBy, readKey, type KeyPress } from './keyboard.ts';
 

@@ -1,9 +1,9 @@
-// One handler for every key of the page, from the one table (state/keys.ts). Text fields keep their keys, and so does whatever is moved by
+// One handler for every key of the page, from the one table (ui/state/keys.ts). Text fields keep their keys, and so does whatever is moved by
 // arrows (sliders, menus, lists, tabs); a dialog keeps all. What a key then does stands in key-acts.ts.
-import { isLetterKey, KEY_NAMES, keySpec, type KeyName, type KeySpec } from '../state/keys.ts';
-import { closeDialog, setEmbed, useChoices } from '../state/choices.ts';
-import { isForClass } from '../state/files.ts';
-import { dismissNotice } from '../state/run-state.ts';
+import { isLetterKey, KEY_NAMES, keySpec, type KeyName, type KeySpec } from '../ui/state/keys.ts';
+import { closeDialog, setEmbed, useChoices } from '../ui/state/choices.ts';
+import { isForClass } from '../ui/state/files.ts';
+import { dismissNotice } from '../ui/state/run-state.ts';
 import { ACTS, openDrawerAt, selectNode } from './key-acts.ts';
 
 /** The parts of a keyboard event that count. */

@@ -1,6 +1,6 @@
 // Theme and presenter mode as attributes of the root, where the styles read them. index.html does the same once, before the first paint.
-import { useChoices } from '../state/choices.ts';
-import { invalidate } from '../state/frame-source.ts';
+import { useChoices } from '../ui/state/choices.ts';
+import { invalidate } from '../ui/state/frame-source.ts';
 
 /** Applies what is chosen, now and whenever it or the system's theme changes. */
 export function applyLook(): void {

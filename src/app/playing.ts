@@ -1,9 +1,9 @@
 // The page opens on a cluster that is doing something: it plays, unless it stood still when it was left, the address names a moment, or it is shown
 // to a class.
-import { play } from '../state/actions.ts';
-import { useChoices } from '../state/choices.ts';
-import { isForClass } from '../state/files.ts';
-import { STARTING_SPEED, useRunState } from '../state/run-state.ts';
+import { play } from '../ui/state/actions.ts';
+import { useChoices } from '../ui/state/choices.ts';
+import { isForClass } from '../ui/state/files.ts';
+import { STARTING_SPEED, useRunState } from '../ui/state/run-state.ts';
 
 /** Plays where that is wanted, and from then on remembers whether it plays. `elsewhere`: the address has led to a moment of its own. */
 export async function playOnStart(elsewhere: boolean): Promise<void> {

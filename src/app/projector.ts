@@ -1,15 +1,15 @@
 // Start-up of the projector's window: the same page without an engine of its own. It shows what the lecturer's window says, and hands it the keys that
 // are pressed here. When that window is closed, this one starts an engine and goes on with the run alone.
 //   lecturer's window → frame, run, view, look → the same stores as everywhere → Hall
-import { useChoices } from '../state/choices.ts';
-import { paintWith } from '../state/connect.ts';
-import { frameSource } from '../state/frame-source.ts';
-import { keeping } from '../state/kept.ts';
-import { carryOn, useClassView } from '../state/lecture.ts';
-import type { FromProjector, ToProjector } from '../state/projector.ts';
-import { HELLO } from '../state/hear-projector.ts';
-import { toggleFullScreen } from '../state/projector-window.ts';
-import { useRunState } from '../state/run-state.ts';
+import { useChoices } from '../ui/state/choices.ts';
+import { paintWith } from '../ui/state/connect.ts';
+import { frameSource } from '../ui/state/frame-source.ts';
+import { keeping } from '../ui/state/kept.ts';
+import { carryOn, useClassView } from '../features/lecture/state/lecture.ts';
+import type { FromProjector, ToProjector } from '../features/lecture/state/projector.ts';
+import { HELLO } from '../features/lecture/state/hear-projector.ts';
+import { toggleFullScreen } from '../features/lecture/state/projector-window.ts';
+import { useRunState } from '../ui/state/run-state.ts';
 import { HALL_TITLE, slugOf, writeAddress } from './address.ts';
 
 const HELLO_MILLIS = 400;

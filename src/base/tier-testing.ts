@@ -1,4 +1,4 @@
-// Splits a seeded test across the test tiers (docs/DEVELOPMENT.md), so that every tier runs the same assertions on different seeds.
+// Splits a seeded test across the test tiers (docs/development/testing.md), so that every tier runs the same assertions on different seeds.
 
 export interface SeedRange {
   readonly seeds: readonly number[];

@@ -1,7 +1,7 @@
 // Colours that stand outside the style sheets, for pictures that are taken away, are those of the tokens.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COLOURS, type Colours, type Theme } from '../view/picture/colours.ts';
+import { COLOURS, type Colours, type Theme } from '../core/view/picture/colours.ts';
 
 describe('colours of exported pictures', () => {
   it('are those of the page', () => {

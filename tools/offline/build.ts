@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
-import { OFFLINE_WORKER } from '../../src/state/offline.ts';
+import { OFFLINE_WORKER } from '../../src/ui/state/offline.ts';
 
 export function offline(): Plugin {
   let folder = '';

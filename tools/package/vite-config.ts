@@ -35,7 +35,7 @@ export default defineConfig({
     target: 'node20',
     minify: true,
     rolldownOptions: {
-      input: { index: INTERFACE, synod: `${ROOT}tools/package/synod.ts` },
+      input: { index: INTERFACE, synod: `${ROOT}src/cli/bin.ts` },
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: 'parts/[name]-[hash].js',

@@ -1,5 +1,5 @@
 // The command line of `npm run pictures`, read: where pictures go, which states, in which forms, and what they are compared with.
-import { parseArguments, UsageError } from '../arguments.ts';
+import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
 import { FORMS, type Form } from './forms.ts';
 
 export interface Options {

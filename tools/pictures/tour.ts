@@ -2,8 +2,8 @@
 // the journeys' Lab: every step waits for what it leads to, none for time.
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { Lab } from '../../e2e/lab.ts';
-import { WORLDS } from '../../src/scenario/worlds.ts';
-import type { Input } from '../../src/sim/inputs.ts';
+import { WORLDS } from '../../src/core/scenario/worlds.ts';
+import type { Input } from '../../src/core/sim/inputs.ts';
 import type { Screen } from './forms.ts';
 
 /** Messages under way that are gone through for one of a kind. */

@@ -1,7 +1,7 @@
 // The commands keep the exit codes and the JSON output of the release. New fields and reworded sentences are allowed.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { runCli, runNode } from '../synod/testing.ts';
+import { runCli, runNode } from '../../src/cli/testing.ts';
 import { CASES, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
 import { listFields, parseOutput } from './json-output.ts';
 

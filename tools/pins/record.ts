@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArguments, readArgumentsOrExit, UsageError } from '../arguments.ts';
+import { parseArguments, readArgumentsOrExit, UsageError } from '../../src/cli/arguments.ts';
 import { CASES, LIBRARY_FILE, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
 import { listFields, parseOutput } from './json-output.ts';

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { build, transformWithOxc, type Plugin } from 'vite';
-import { TEMPLATE_NAME } from '../../src/trace/stand-alone.ts';
+import { TEMPLATE_NAME } from '../../src/core/trace/stand-alone.ts';
 import { GUARD, TARGETS } from '../oldest.ts';
 
 /** unzipit imports this module only on Node, so the browser builds need no replacement for it. */

@@ -1,6 +1,6 @@
 // Boundaries around the parts of the page, so that a part that is loading or has failed does not affect the others.
 import { Suspense, use, type ReactNode } from 'react';
-import { reportDisplayError } from '../../state/run-state.ts';
+import { reportDisplayError } from '../state/run-state.ts';
 import { Button } from './Button.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { PanelClose } from './Panel.tsx';

@@ -1,7 +1,7 @@
 // What can be pressed: with words (Button) or with a picture alone (IconButton, always with a label). The key stands in the tooltip.
 import type { ComponentPropsWithRef, ReactElement } from 'react';
 import type { LucideIcon } from 'lucide-react';
-import type { KeyName } from '../../state/keys.ts';
+import type { KeyName } from '../state/keys.ts';
 import { keyShortcut, useKeyWorks } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
 import './kit.css';

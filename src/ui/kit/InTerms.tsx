@@ -1,6 +1,6 @@
 // A fixed text in the words of the protocol that the run shown has.
-import { termsOf, type Terms } from '../../sim/terms.ts';
-import { useRunState } from '../../state/run-state.ts';
+import { termsOf, type Terms } from '../../core/sim/terms.ts';
+import { useRunState } from '../state/run-state.ts';
 
 export const useTerms = (): Terms => useRunState((s) => termsOf(s.frame?.config));
 

@@ -1,6 +1,6 @@
 // A key cap, as printed in tooltips, on buttons and in the list of keys. A key that is switched off is shown in that list alone.
-import { useChoices } from '../../state/choices.ts';
-import { isLetterKey, keySpec, type KeyName } from '../../state/keys.ts';
+import { useChoices } from '../state/choices.ts';
+import { isLetterKey, keySpec, type KeyName } from '../state/keys.ts';
 import './kit.css';
 
 export function KeyHint({ of }: { readonly of: KeyName }) {

@@ -1,6 +1,6 @@
 // Renders parsed Markdown as React elements. No HTML string is involved.
 import { createElement, type ReactNode } from 'react';
-import { isVoidElement, type MarkupNode } from '../../lessons/markup.ts';
+import { isVoidElement, type MarkupNode } from '../../core/markdown/markup.ts';
 
 interface MarkupProps {
   readonly nodes: readonly MarkupNode[];

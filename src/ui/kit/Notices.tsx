@@ -1,4 +1,4 @@
-// What the person should know, one card each, until dismissed. New ones are said (shell/LiveRegion.tsx).
+// What the person should know, one card each, until dismissed. New ones are said (app/shell/LiveRegion.tsx).
 import { useEffect, useRef, useState } from 'react';
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { Button, IconButton } from './Button.tsx';

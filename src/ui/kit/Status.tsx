@@ -1,6 +1,6 @@
-// A sentence that changes by itself, or comes by itself: what an act came to, how far something is. It is said in its turn, with all else (state/speech.ts).
+// A sentence that changes by itself, or comes by itself: what an act came to, how far something is. It is said in its turn, with all else (ui/state/speech.ts).
 import { useEffect, useId, useRef, type ComponentPropsWithoutRef, type RefObject } from 'react';
-import { say, unsay } from '../../state/speech.ts';
+import { say, unsay } from '../state/speech.ts';
 
 interface StatusProps extends ComponentPropsWithoutRef<'p'> {
   readonly ref?: RefObject<HTMLElement | null>;

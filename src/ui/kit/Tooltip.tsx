@@ -1,7 +1,7 @@
 // A sentence beside what is pointed at or focused, with its key. Never the only place where something is said.
 import type { FocusEvent, PointerEvent, ReactElement } from 'react';
 import { Slot } from 'radix-ui';
-import type { KeyName } from '../../state/keys.ts';
+import type { KeyName } from '../state/keys.ts';
 import { hideTip, pointAt, pointAway, showTip, type Tip } from './tip.ts';
 
 export interface TooltipProps {

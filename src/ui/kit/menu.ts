@@ -2,7 +2,7 @@
 // with the first menu: nothing of it is on the first screen.
 import type { LucideIcon } from 'lucide-react';
 import { create } from 'zustand';
-import type { KeyName } from '../../state/keys.ts';
+import type { KeyName } from '../state/keys.ts';
 
 export type MenuItem =
   | {

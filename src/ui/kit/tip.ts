@@ -1,7 +1,7 @@
 // The one tooltip that may be shown, and when: after a moment, at once where another was there just before, as long as the pointer is on the thing or on
 // the tooltip itself. The picture (TooltipPopup.tsx) is loaded after the first frame.
 import { create } from 'zustand';
-import type { KeyName } from '../../state/keys.ts';
+import type { KeyName } from '../state/keys.ts';
 
 export interface Tip {
   readonly text: string;

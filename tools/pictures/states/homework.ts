@@ -1,11 +1,11 @@
 // Assignments: the drawer, one that is made, one that is worked at, and a class that is graded.
 import { expect, type Locator } from '@playwright/test';
 import { dropFiles } from '../../../e2e/drop-files.ts';
-import { LESSONS } from '../../../src/lessons/index.ts';
-import { READY_ASSIGNMENTS } from '../../../src/scenario/assignments.ts';
-import { writeAnswers } from '../../../src/state/answers.ts';
-import { handInOf } from '../../../src/worker/hand-in-testing.ts';
-import { assignmentOf } from '../../../src/worker/traces/assignment-of.ts';
+import { LESSONS } from '../../../src/features/lessons/model/index.ts';
+import { READY_ASSIGNMENTS } from '../../../src/features/homework/model/assignments.ts';
+import { writeAnswers } from '../../../src/features/lessons/state/answers.ts';
+import { handInOf } from '../../../src/features/homework/job/hand-in-testing.ts';
+import { assignmentOf } from '../../../src/features/homework/job/assignment-of.ts';
 import type { States, Tour } from '../tour.ts';
 
 const READY = READY_ASSIGNMENTS.find((a) => a.id === 'mend-the-gap')!;

@@ -1,7 +1,7 @@
 // A lesson: at a stop, on the way, answered right and wrong, strayed from, with its task done, and at its end. The first lesson of each part has
 // its first stop taken as well.
 import { expect, type Locator } from '@playwright/test';
-import { LESSON_PARTS, LESSONS, plainText, shownOrder } from '../../../src/lessons/index.ts';
+import { LESSON_PARTS, LESSONS, plainText, shownOrder } from '../../../src/features/lessons/model/index.ts';
 import type { States, Tour } from '../tour.ts';
 
 /** The lesson that has everything: both ways of asking, and a task. */

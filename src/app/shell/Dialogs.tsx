@@ -1,0 +1,47 @@
+// Shows the open dialog. Each dialog is loaded on first use, and closes if it fails.
+import { lazy, type ComponentType, type ReactNode } from 'react';
+import { closeDialog, useChoices, type Choices } from '../../ui/state/choices.ts';
+import { useBrought } from '../../features/lessons/state/own-lessons.ts';
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
+
+const CompareDialog = lazy(async () => ({ default: (await import('../../features/compare/ui/CompareDialog.tsx')).CompareDialog }));
+const BroughtLesson = lazy(async () => ({ default: (await import('../../features/lessons/ui/BroughtLesson.tsx')).BroughtLesson }));
+
+const DIALOGS: Readonly<Record<NonNullable<Choices['dialog']>, ComponentType>> = {
+  keys: lazy(async () => ({ default: (await import('./KeysDialog.tsx')).KeysDialog })),
+  until: lazy(async () => ({ default: (await import('../../ui/panels/transport/UntilDialog.tsx')).UntilDialog })),
+  link: lazy(async () => ({ default: (await import('./LinkDialog.tsx')).LinkDialog })),
+  export: lazy(async () => ({ default: (await import('../../features/export/ui/ExportDialog.tsx')).ExportDialog })),
+  branches: lazy(async () => ({ default: (await import('../../features/branches/ui/BranchesDialog.tsx')).BranchesDialog })),
+  bookmark: lazy(async () => ({ default: (await import('../../features/bookmarks/ui/BookmarkDialog.tsx')).BookmarkDialog })),
+  measure: lazy(async () => ({ default: (await import('../../features/sweep/ui/MeasureDialog.tsx')).MeasureDialog })),
+  compare: CompareDialog,
+  raft: () => <CompareDialog first="costs" />,
+  assign: lazy(async () => ({ default: (await import('../../features/homework/ui/AssignDialog.tsx')).AssignDialog })),
+  grades: lazy(async () => ({ default: (await import('../../features/homework/ui/GradesDialog.tsx')).GradesDialog })),
+  rules: lazy(async () => ({ default: (await import('../../ui/panels/rules/RulesDialog.tsx')).RulesDialog })),
+  'what-if': lazy(async () => ({ default: (await import('../../features/what-if/ui/WhatIfDialog.tsx')).WhatIfDialog })),
+  practice: lazy(async () => ({ default: (await import('../../features/practice/ui/PracticeDialog.tsx')).PracticeDialog })),
+  handouts: lazy(async () => ({ default: (await import('../../features/handouts/ui/HandoutsDialog.tsx')).HandoutsDialog })),
+  'other-log': lazy(async () => ({ default: (await import('../../features/import-log/ui/OtherLogDialog.tsx')).OtherLogDialog })),
+};
+
+export function Dialogs(): ReactNode {
+  const name = useChoices((c) => c.dialog);
+  const importsLesson = useBrought((b) => b.lesson !== null);
+  const Dialog = name === null ? null : DIALOGS[name];
+  return (
+    <>
+      {Dialog !== null && (
+        <NoticeBoundary key={name} onError={closeDialog}>
+          <Dialog />
+        </NoticeBoundary>
+      )}
+      {importsLesson && (
+        <NoticeBoundary onError={() => useBrought.setState({ lesson: null })}>
+          <BroughtLesson />
+        </NoticeBoundary>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,156 @@
+// The drawer beside the stage: a frame with title and close, around what the rail has opened. Its contents are loaded when first wanted.
+import { lazy, useEffect, useLayoutEffect, useRef, type ComponentType, type RefObject } from 'react';
+import { ChartSpline, PlugZap, X } from 'lucide-react';
+import { powerFailure } from '../../ui/state/actions.ts';
+import { closeDrawer, openDialog, useChoices, type Drawer as DrawerName } from '../../ui/state/choices.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { Button, IconButton } from '../../ui/kit/Button.tsx';
+import { giveFocusBack, placeOfFocus } from '../../ui/kit/focus-back.ts';
+import { Segmented } from '../../ui/kit/Segmented.tsx';
+import { CHECK_DRAWERS, CONTROL_DRAWERS, LESSON_DRAWERS, RUN_DRAWERS } from './Rail.tsx';
+import './drawer.css';
+
+const Lessons = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonsDrawer.tsx')).LessonsDrawer }));
+const Homework = lazy(async () => ({ default: (await import('../../features/homework/ui/HomeworkDrawer.tsx')).HomeworkDrawer }));
+const Writing = lazy(async () => ({ default: (await import('../../features/lessons/ui/WritingDrawer.tsx')).WritingDrawer }));
+const Worlds = lazy(async () => ({ default: (await import('../../ui/panels/start/WorldsDrawer.tsx')).WorldsDrawer }));
+const Cluster = lazy(async () => ({ default: (await import('../../ui/panels/controls/ClusterControls.tsx')).ClusterControls }));
+const Network = lazy(async () => ({ default: (await import('../../ui/panels/controls/NetworkControls.tsx')).NetworkControls }));
+const Disks = lazy(async () => ({ default: (await import('../../ui/panels/controls/DiskControls.tsx')).DiskControls }));
+const Clients = lazy(async () => ({ default: (await import('../../ui/panels/clients/ClientsDrawer.tsx')).ClientsDrawer }));
+const Checks = lazy(async () => ({ default: (await import('../../ui/panels/checks/ChecksPanel.tsx')).ChecksPanel }));
+const Search = lazy(async () => ({ default: (await import('../../features/search/ui/SearchDrawer.tsx')).SearchDrawer }));
+const Explore = lazy(async () => ({ default: (await import('../../features/explore/ui/ExploreDrawer.tsx')).ExploreDrawer }));
+const Numbers = lazy(async () => ({ default: (await import('../../ui/panels/numbers/NumbersPanel.tsx')).NumbersPanel }));
+const Notes = lazy(async () => ({ default: (await import('../../features/bookmarks/ui/NotesDrawer.tsx')).NotesDrawer }));
+const Runs = lazy(async () => ({ default: (await import('../../features/runs/ui/RunsDrawer.tsx')).RunsDrawer }));
+const Help = lazy(async () => ({ default: (await import('./HelpDrawer.tsx')).HelpDrawer }));
+
+const DRAWERS: Readonly<Record<DrawerName, { readonly title: string; readonly tab?: string; readonly Content: ComponentType }>> = {
+  lessons: { title: 'Lessons', Content: Lessons },
+  homework: { title: 'Assignments', Content: Homework },
+  writing: { title: 'Write a lesson', Content: Writing },
+  worlds: { title: 'Worlds', Content: Worlds },
+  cluster: { title: 'Cluster', Content: Cluster },
+  network: { title: 'Network', Content: Network },
+  disks: { title: 'Disks', Content: Disks },
+  clients: { title: 'Clients', Content: Clients },
+  checks: { title: 'Checks', Content: Checks },
+  search: { title: 'Find a violation', tab: 'Search', Content: Search },
+  explore: { title: 'What can still happen?', tab: 'What next?', Content: Explore },
+  numbers: { title: 'Numbers', Content: Numbers },
+  notes: { title: 'This run', Content: Notes },
+  runs: { title: 'My runs', Content: Runs },
+  help: { title: 'Help', Content: Help },
+};
+
+export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
+  const name = useChoices((c) => c.drawer);
+  // Kept open from the last time, it comes with the page, and takes the focus from nobody.
+  const came = useRef(true);
+  useEffect(() => {
+    came.current = false;
+  }, []);
+  return name !== null && <Frame name={name} sheet={sheet} came={came} />;
+}
+
+interface FrameProps {
+  readonly name: DrawerName;
+  readonly sheet: boolean;
+  readonly came: RefObject<boolean>;
+}
+
+function Frame({ name, sheet, came }: FrameProps) {
+  const frame = useFocusTaken(name, came);
+  const { title, Content } = DRAWERS[name];
+  const tabs = [LESSON_DRAWERS, CHECK_DRAWERS, ...(sheet ? [CONTROL_DRAWERS, RUN_DRAWERS] : [])].find((kin) => kin.includes(name));
+  return (
+    <aside
+      ref={frame}
+      id="drawer"
+      className="drawer"
+      data-drawer={name}
+      data-sheet={sheet || undefined}
+      aria-label={title}
+      data-part="drawer"
+    >
+      <header className="drawer-head">
+        <h2 className={tabs === undefined ? undefined : 'unseen'}>{title}</h2>
+        {tabs !== undefined && <Tabs name={name} among={tabs} />}
+        {name === 'disks' && !sheet && <PowerFailure />}
+        {name === 'numbers' && (
+          <Button
+            size="sm"
+            icon={ChartSpline}
+            keys="measure"
+            tooltip="One setting varied, and what comes of it"
+            tooltipSide="bottom"
+            onClick={() => openDialog('measure')}
+          >
+            Measure
+          </Button>
+        )}
+        <IconButton icon={X} label={`Close ${title}`} look="quiet" size="sm" keys="clear" onClick={closeDrawer} />
+      </header>
+      {/* By name: a drawer opened anew begins at its top. It can be scrolled by keyboard also where nothing in it takes focus. */}
+      <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
+        {name === 'disks' && sheet && <PowerFailure />}
+        <PanelBoundary loading={<p className="drawer-waiting">Loading</p>}>
+          <Content />
+        </PanelBoundary>
+      </div>
+    </aside>
+  );
+}
+
+/** A drawer that opens takes the focus, so that the next key is for what is in it, and gives it back when it closes. */
+function useFocusTaken(name: DrawerName, came: RefObject<boolean>) {
+  const ref = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const frame = ref.current!;
+    const from = placeOfFocus(frame);
+    return () => {
+      if (frame.contains(document.activeElement)) giveFocusBack(from);
+    };
+  }, []);
+  useLayoutEffect(() => {
+    // Its own tabs keep the focus when they change it.
+    if (came.current || ref.current!.contains(document.activeElement)) return;
+    ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
+  }, [name, came]);
+  return ref;
+}
+
+function Tabs({ name, among }: { readonly name: DrawerName; readonly among: readonly DrawerName[] }) {
+  return (
+    <Segmented
+      bare
+      label="Which of these"
+      value={name}
+      options={among.map((value) => ({ value, label: DRAWERS[value].tab ?? DRAWERS[value].title }))}
+      onChange={(value) =>
+        useChoices.setState((c) => {
+          c.drawer = value;
+        })
+      }
+    />
+  );
+}
+
+function PowerFailure() {
+  const readOnly = useRunState((s) => s.run?.readOnly ?? true);
+  return (
+    <Button
+      size="sm"
+      look="danger"
+      icon={PlugZap}
+      disabled={readOnly}
+      tooltip="Kills the engine where it stands. Every node loses its memory and what it had not synced, and comes back from its stored disk alone. It can be undone."
+      tooltipSide="bottom"
+      onClick={() => void powerFailure()}
+    >
+      Power failure
+    </Button>
+  );
+}

@@ -1,0 +1,121 @@
+// The top line: which world, whether it holds, where it is kept, and what can be done with the run as a whole.
+import { lazy } from 'react';
+import {
+  CircleQuestionMark,
+  Download,
+  FileOutput,
+  FolderOpen,
+  GitCompareArrows,
+  GitFork,
+  Goal,
+  Link,
+  Menu as MenuIcon,
+  Monitor,
+  Moon,
+  Presentation,
+  Scale,
+  Sun,
+  SunMoon,
+} from 'lucide-react';
+import { copyLink, save } from '../../ui/state/actions.ts';
+import { nextTheme, openDialog, toggleDrawer, useChoices } from '../../ui/state/choices.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
+import { Button, IconButton } from '../../ui/kit/Button.tsx';
+import { HeaderAct } from './HeaderAct.tsx';
+import { Menu } from '../../ui/kit/Menu.tsx';
+import { formatCount } from '../../ui/kit/format.ts';
+import { chooseFile } from '../../ui/kit/OpenFile.tsx';
+import { ChecksChip, StorageChip } from './StatusChips.tsx';
+import { Logo } from './Logo.tsx';
+import { PanelsMenu } from './PanelsMenu.tsx';
+import { WorldMenu } from './WorldMenu.tsx';
+import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
+import './header.css';
+
+const PresentMenu = lazy(async () => ({ default: (await import('../../features/lecture/ui/PresentMenu.tsx')).PresentMenu }));
+
+const THEME_ICON = { system: SunMoon, light: Sun, dark: Moon } as const;
+const THEME_SAYS = { system: 'as the system', light: 'light', dark: 'dark' } as const;
+
+export function Header({ mode }: { readonly mode: LayoutMode }) {
+  const theme = useChoices((c) => c.theme);
+  const seed = useRunState((s) => s.frame?.config.seed);
+  const phone = mode === 'phone';
+  const small = phone || mode === 'tablet';
+  return (
+    <header className="shell-header" data-part="header">
+      <span className="shell-logo">
+        <Logo />
+        <h1>Synod</h1>
+      </span>
+      <WorldMenu />
+      {seed !== undefined && !phone && <span className="shell-seed">seed {formatCount(seed).replaceAll(',', ' ')}</span>}
+      <span className="shell-space" />
+      <ChecksChip short={phone} />
+      {!small && <StorageChip />}
+      {mode === 'tablet' && <PanelsMenu />}
+      {small ? (
+        <MoreMenu />
+      ) : (
+        <>
+          <span className="shell-group">
+            <HeaderAct
+              icon={Scale}
+              word="Compare"
+              label="Compare regions and protocols"
+              tooltip="Where should the leader be? Paxos or Raft? Measured on the spot"
+              onClick={() => openDialog('compare')}
+            />
+            <HeaderAct icon={Download} word="Save" label="Save the run as a file" keys="save" onClick={() => void save()} />
+            <HeaderAct
+              icon={FileOutput}
+              word="Export"
+              label="Export"
+              tooltip="Export pictures, a film, or texts for other tools"
+              keys="export"
+              onClick={() => openDialog('export')}
+            />
+            <HeaderAct icon={Link} word="Link" label="Copy a link to this run" keys="link" onClick={() => void copyLink()} />
+            <HeaderAct icon={FolderOpen} word="Open" label="Open a saved run" keys="open" onClick={chooseFile} />
+            <PanelsMenu />
+          </span>
+          <NoticeBoundary loading={<Button icon={Presentation}>Present</Button>}>
+            <PresentMenu />
+          </NoticeBoundary>
+          <HeaderAct icon={THEME_ICON[theme]} word="Theme" label={`Theme: ${THEME_SAYS[theme]}`} keys="theme" onClick={nextTheme} />
+        </>
+      )}
+    </header>
+  );
+}
+
+/** What does not fit on the top line of a phone or a tablet. */
+function MoreMenu() {
+  const theme = useChoices((c) => c.theme);
+  return (
+    <Menu
+      align="end"
+      items={[
+        { label: 'Save the run as a file', icon: Download, run: () => void save() },
+        { label: 'Export…', icon: FileOutput, run: () => openDialog('export') },
+        { label: 'Copy a link to this run', icon: Link, run: () => void copyLink() },
+        { label: 'Open a saved run', icon: FolderOpen, run: chooseFile },
+        'line',
+        { label: 'Compare regions and protocols', icon: Scale, run: () => openDialog('compare') },
+        { label: 'What if…', icon: GitCompareArrows, run: () => openDialog('what-if') },
+        { label: 'Go on until…', icon: Goal, run: () => openDialog('until') },
+        { label: 'All branches', icon: GitFork, run: () => openDialog('branches') },
+        {
+          label: 'Present to a class',
+          icon: Presentation,
+          run: () => void import('../../features/lecture/state/projector-window.ts').then((w) => w.present('one')),
+        },
+        { label: `Theme: ${THEME_SAYS[theme]}`, icon: Monitor, run: nextTheme },
+        { label: 'Help', icon: CircleQuestionMark, run: () => toggleDrawer('help') },
+      ]}
+    >
+      <IconButton icon={MenuIcon} label="More" look="quiet" />
+    </Menu>
+  );
+}

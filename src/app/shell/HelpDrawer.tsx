@@ -1,0 +1,110 @@
+// The keys to begin with, what the signs mean, and the words that are used: one visual language for every view, so one legend.
+import type { ReactNode } from 'react';
+import { Columns2, Keyboard } from 'lucide-react';
+import { openDialog } from '../../ui/state/choices.ts';
+import { useOffline } from '../../ui/state/offline.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { useTerms } from '../../ui/kit/InTerms.tsx';
+import { Button } from '../../ui/kit/Button.tsx';
+import { Section } from '../../ui/kit/Panel.tsx';
+import { MarkShape, MARK_WORDS } from '../../ui/panels/timeline/mark-shapes.tsx';
+import { HELP_WORDS } from './help-words.ts';
+import { FirstKeys } from './KeyList.tsx';
+import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
+import './help.css';
+
+export function HelpDrawer() {
+  const offline = useOffline();
+  const help = useRunState((s) => HELP_WORDS[s.frame?.config.protocol ?? 'multi-paxos']);
+  const t = useTerms();
+  const phone = useLayoutMode() === 'phone';
+  return (
+    <>
+      {!phone && (
+        <Section title="Keys to begin with">
+          <FirstKeys />
+          <Button icon={Keyboard} keys="keys" onClick={() => openDialog('keys')}>
+            List of keys
+          </Button>
+        </Section>
+      )}
+      <Section title="Messages">
+        <ul className="help-signs">
+          <Sign picture={<Shape d="M9 2 L16 9 L9 16 L2 9 Z" />}>{help.election}</Sign>
+          <Sign picture={<Shape d="M9 2.500 a6.500 6.500 0 1 0 .01 0 Z" />}>{help.replication}</Sign>
+          <Sign picture={<Shape d="M5 5 h8 a4 4 0 0 1 0 8 h-8 a4 4 0 0 1 0 -8 Z" />}>A client’s request or answer</Sign>
+          <Sign picture={<Shape d="M3.500 3.500 h11 v11 h-11 Z" />}>Catching up</Sign>
+          <Sign picture={<Shape d="M9 6.500 a2.500 2.500 0 1 0 .01 0 Z" />}>Heartbeat</Sign>
+        </ul>
+        <p className="help-note">A hollow shape with a dashed line asks; a filled one with a solid line answers. {help.colours}</p>
+      </Section>
+      <Section title="On a node’s card">
+        <p className="help-note">
+          The bar below the log is the node’s disk: what is synced, what is only written, and the sync under way. The line at the lower edge
+          is the election time-out. Each heartbeat fills it again. When it is empty, the node starts an election.
+        </p>
+      </Section>
+      <Section title="Log cells">
+        <ul className="help-signs">
+          {help.cells.map(([kind, says]) => (
+            <Sign key={kind} picture={<span className="help-cell" data-cell={kind} />}>
+              <b>{t(kind)}</b> {says}
+            </Sign>
+          ))}
+        </ul>
+        <p className="help-note">
+          The row “In fact” shows {help.inFact}, even if no node knows it yet. The rows below show what each node knows.
+        </p>
+      </Section>
+      <Section title="Marks on the time track">
+        <ul className="help-signs">
+          {MARK_WORDS.filter(([kind]) => help.marks[kind] !== null).map(([kind, says]) => (
+            <Sign key={kind} picture={<MarkShape kind={kind} node={3} />}>
+              {help.marks[kind] ?? t(says)}
+            </Sign>
+          ))}
+        </ul>
+      </Section>
+      <Section title="Words">
+        <dl className="help-words">
+          {help.words.map(([word, says]) => (
+            <div key={word}>
+              <dt>{word}</dt>
+              <dd>{says}</dd>
+            </div>
+          ))}
+        </dl>
+      </Section>
+      <Section title="Paxos or Raft">
+        <p className="help-note">
+          Both protocols, measured on the spot: messages, latency, elections and broken links. With the words that correspond.
+        </p>
+        <Button icon={Columns2} keys="raft" onClick={() => openDialog('raft')}>
+          Open the table
+        </Button>
+      </Section>
+      {offline && (
+        <Section title="Without a network">
+          <p>Every file of Synod is kept on this device: this address opens without a network. Runs never leave the device anyway.</p>
+        </Section>
+      )}
+    </>
+  );
+}
+
+function Sign({ picture, children }: { readonly picture: ReactNode; readonly children: ReactNode }) {
+  return (
+    <li>
+      <span className="help-picture">{picture}</span>
+      <span>{children}</span>
+    </li>
+  );
+}
+
+function Shape({ d }: { readonly d: string }) {
+  return (
+    <svg viewBox="0 0 18 18" aria-hidden>
+      <path d={d} fill="none" stroke="var(--ink-2)" strokeWidth="1.8" />
+    </svg>
+  );
+}

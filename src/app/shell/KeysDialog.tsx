@@ -1,0 +1,30 @@
+// The list of keys, made from the same table that handles them; and whether letters are keys at all.
+import { closeDialog, useChoices } from '../../ui/state/choices.ts';
+import { Switch } from '../../ui/kit/Choose.tsx';
+import { Dialog } from '../../ui/kit/Dialog.tsx';
+import { KeyList } from './KeyList.tsx';
+
+export function KeysDialog() {
+  const letterKeys = useChoices((c) => c.letterKeys);
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title="Keys"
+      width="wide"
+      text="Five are enough to begin with. Tab goes through everything, F6 from part to part; in the log, the arrows go from cell to cell."
+    >
+      <Switch
+        label="Letter keys"
+        sentence="Letters, digits and signs are keys anywhere but in text fields. Switch them off where you speak your input, or press keys by accident. Everything has a button as well; this list is then under Help."
+        checked={letterKeys}
+        onChange={(on) =>
+          useChoices.setState((c) => {
+            c.letterKeys = on;
+          })
+        }
+      />
+      <KeyList />
+    </Dialog>
+  );
+}

@@ -1,0 +1,39 @@
+// The link where the clipboard is out of reach: in a field, selected, to be copied by hand.
+import { asksMeasurement } from '../../features/compare/state/asks-measurement.ts';
+import { useChoices } from '../../ui/state/choices.ts';
+import { whoRefuses } from '../../ui/state/link-length.ts';
+import { Dialog } from '../../ui/kit/Dialog.tsx';
+import { formatCount } from '../../ui/kit/format.ts';
+import './link-dialog.css';
+
+export function LinkDialog() {
+  const link = useChoices((c) => c.link);
+  const what = asksMeasurement(link) ? 'measurement' : 'run';
+  const close = (): void => {
+    useChoices.setState((c) => {
+      c.dialog = null;
+      c.link = '';
+    });
+  };
+  return (
+    <Dialog
+      open
+      onClose={close}
+      title={`Link to this ${what}`}
+      text={`The browser does not let the page copy. The link is selected: copy it with Ctrl C or ⌘ C. It has ${formatCount(link.length)} characters, which hold the whole ${what}. ${whoRefuses(link.length)}`.trimEnd()}
+    >
+      <textarea
+        className="link-field"
+        aria-label="The link"
+        readOnly
+        rows={6}
+        value={link}
+        ref={(field) => {
+          // After the dialog has taken the focus for itself.
+          requestAnimationFrame(() => field?.select());
+        }}
+        onFocus={(e) => e.currentTarget.select()}
+      />
+    </Dialog>
+  );
+}

@@ -1,0 +1,151 @@
+// The main area of a phone: the stage, and one panel with tabs; or, while something is read, that, and above it what it speaks of: the stage, the log
+// or the events. A drawer comes in the panel's place. phone.css says where the two stand.
+import { lazy, type ComponentType } from 'react';
+import { Tabs } from 'radix-ui';
+import { useGuide, type Guide } from '../../features/homework/state/assigned.ts';
+import { useChoices, type PhoneTab, type PhoneView } from '../../ui/state/choices.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { Stage } from '../../ui/panels/stage/Stage.tsx';
+import { FirstStep } from '../../ui/panels/start/FirstStep.tsx';
+import { Bookmarked, NowStrip } from '../../ui/panels/start/NowStrip.tsx';
+import { Bands } from './Bands.tsx';
+import { Drawer } from './Drawer.tsx';
+import { crowding, usePhoneShape } from '../../ui/kit/layout-mode.ts';
+import { CONTROL_DRAWERS } from './Rail.tsx';
+import { EventList, GuidePanel, Inspector, PanelComing } from './Workspace.tsx';
+import './phone.css';
+
+const LogGrid = lazy(async () => ({ default: (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid }));
+const SpaceTime = lazy(async () => ({ default: (await import('../../ui/panels/space-time/SpaceTime.tsx')).SpaceTime }));
+
+type PanelName = Exclude<PhoneTab, 'lesson'> | PhoneView;
+
+const PANELS: Readonly<Record<PanelName, { readonly label: string; readonly Content: ComponentType }>> = {
+  stage: { label: 'Cluster', Content: Stage },
+  log: { label: 'Log', Content: LogGrid },
+  'space-time': { label: 'Space–time', Content: SpaceTime },
+  events: { label: 'Events', Content: EventList },
+  inspector: { label: 'Selected', Content: Inspector },
+};
+const VIEWS = ['stage', 'log', 'space-time', 'events'] as const;
+const TABS = ['log', 'space-time', 'events', 'inspector'] as const;
+
+const GUIDE_TAB = { lecture: 'Lecture', assignment: 'Assignment', lesson: 'Lesson' } as const;
+
+export function PhoneMain() {
+  const drawer = useChoices((c) => c.drawer);
+  const guide = useGuide();
+  const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
+  const lying = usePhoneShape() === 'lying';
+  // Controls leave the stage in sight, where one sees what they do; what is read has all the room. Beside the stage there is room for both.
+  const covered = !lying && drawer !== null && !CONTROL_DRAWERS.includes(drawer);
+  return (
+    <div className="phone" data-covered={covered || undefined} data-nodes={crowding(nodes)}>
+      {lying && <Bands />}
+      <div className="phone-above" inert={covered}>
+        {guide === null ? <Part name="stage" /> : <Views />}
+      </div>
+      {drawer !== null ? <Drawer sheet /> : guide === null ? <Below /> : <Read guide={guide} />}
+    </div>
+  );
+}
+
+function Part({ name }: { readonly name: PanelName }) {
+  const { Content } = PANELS[name];
+  return (
+    <div className="phone-part" data-part={name}>
+      <PanelBoundary loading={<PanelComing />}>
+        <Content />
+      </PanelBoundary>
+    </div>
+  );
+}
+
+/** What a lesson speaks of, one tap from another. */
+function Views() {
+  const view = useChoices((c) => c.phoneView);
+  return (
+    <PhoneTabs
+      label="What is seen"
+      names={VIEWS}
+      value={view}
+      onChange={(next) =>
+        useChoices.setState((c) => {
+          c.phoneView = next;
+        })
+      }
+    />
+  );
+}
+
+function Below() {
+  const chosen = useChoices((c) => c.phoneTab);
+  return (
+    <div className="phone-below">
+      <NoticeBoundary>
+        <FirstStep />
+        <Bookmarked />
+        <NowStrip />
+      </NoticeBoundary>
+      <PhoneTabs label="Panels" names={TABS} value={chosen === 'lesson' ? 'log' : chosen} onChange={chooseTab} />
+    </div>
+  );
+}
+
+function chooseTab(tab: PhoneTab): void {
+  useChoices.setState((c) => {
+    c.phoneTab = tab;
+  });
+}
+
+interface PhoneTabsProps<Name extends PanelName> {
+  readonly label: string;
+  readonly names: readonly Name[];
+  readonly value: Name;
+  readonly onChange: (name: Name) => void;
+}
+
+function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: PhoneTabsProps<Name>) {
+  return (
+    <Tabs.Root className="phone-tabs" value={value} onValueChange={(next) => onChange(next as Name)}>
+      <Tabs.List className="phone-tablist" aria-label={label}>
+        {names.map((name) => (
+          <Tabs.Trigger key={name} value={name} className="phone-tab">
+            {PANELS[name].label}
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      <Tabs.Content key={value} value={value} className="phone-panel" tabIndex={-1}>
+        <Part name={value} />
+      </Tabs.Content>
+    </Tabs.Root>
+  );
+}
+
+/** A lesson, an assignment, a lecturer's notes; and, once something is selected, its details in their place. */
+function Read({ guide }: { readonly guide: NonNullable<Guide> }) {
+  const selected = useChoices((c) => c.selection !== null);
+  const details = useChoices((c) => c.phoneTab === 'inspector') && selected;
+  return (
+    <div className="phone-below">
+      <Tabs.Root className="phone-tabs" value={details ? 'inspector' : 'lesson'} onValueChange={(next) => chooseTab(next as PhoneTab)}>
+        <Tabs.List className="phone-tablist" aria-label="Panels" hidden={!selected}>
+          <Tabs.Trigger value="lesson" className="phone-tab">
+            {GUIDE_TAB[guide]}
+          </Tabs.Trigger>
+          <Tabs.Trigger value="inspector" className="phone-tab">
+            {PANELS.inspector.label}
+          </Tabs.Trigger>
+        </Tabs.List>
+        {/* It goes on while something else is looked at. */}
+        <Tabs.Content value="lesson" className="phone-panel" tabIndex={-1} forceMount>
+          <GuidePanel guide={guide} />
+        </Tabs.Content>
+        <Tabs.Content value="inspector" className="phone-panel" tabIndex={-1}>
+          <Part name="inspector" />
+        </Tabs.Content>
+      </Tabs.Root>
+    </div>
+  );
+}

@@ -1,0 +1,85 @@
+// @vitest-environment happy-dom
+import { act, cleanup, configure, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { openDialog, useChoices } from '../../ui/state/choices.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { Shell } from './Shell.tsx';
+
+const { broken, part } = vi.hoisted(() => {
+  const broken = new Set<string>();
+  const part = (name: string) => ({
+    [name]: () => {
+      if (broken.has(name)) throw new Error(`${name} is broken`);
+      return `${name} works`;
+    },
+  });
+  return { broken, part };
+});
+vi.mock('../../ui/panels/stage/Stage.tsx', () => part('Stage'));
+vi.mock('../../ui/panels/log/LogPanel.tsx', () => part('LogPanel'));
+vi.mock('../../ui/panels/events/EventList.tsx', () => part('EventList'));
+vi.mock('../../features/lessons/ui/LessonPlayer.tsx', () => part('LessonPlayer'));
+vi.mock('../../ui/panels/timeline/Timeline.tsx', () => part('Timeline'));
+vi.mock('./HelpDrawer.tsx', () => part('HelpDrawer'));
+vi.mock('./KeysDialog.tsx', () => part('KeysDialog'));
+vi.mock('../../features/lessons/ui/LessonsDrawer.tsx', () => {
+  throw new Error('The module failed to load');
+});
+
+configure({ asyncUtilTimeout: 60_000 });
+const renderShell = () => render(<Shell />);
+const working = (name: string) => screen.findByText(new RegExp(`${name} works`));
+
+beforeEach(() => {
+  broken.clear();
+  vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  useChoices.setState(useChoices.getInitialState());
+  useRunState.setState({ notices: [], engine: 'ready' });
+});
+afterEach(async () => {
+  cleanup();
+  await vi.dynamicImportSettled();
+});
+
+describe('an error in one part of the page', () => {
+  const panels = ['Stage', 'LogPanel', 'EventList', 'LessonPlayer', 'HelpDrawer'];
+
+  it.each(panels)('stays inside %s, which can be tried again', async (name) => {
+    broken.add(name);
+    useChoices.setState({ drawer: 'help', lesson: 'gaps', closed: [] });
+    renderShell();
+    const alert = await screen.findByRole('alert');
+    expect(alert.textContent).toContain(`${name} is broken`);
+    for (const other of panels.filter((panel) => panel !== name)) await working(other);
+    broken.clear();
+    fireEvent.click(within(alert).getByText('Try again'));
+    await working(name);
+  });
+
+  it('leaves other drawers usable when the remembered drawer cannot load', async () => {
+    useChoices.setState({ drawer: 'lessons' });
+    renderShell();
+    expect((await screen.findByRole('alert')).closest('aside')?.dataset['drawer']).toBe('lessons');
+    act(() => useChoices.setState({ drawer: 'help' }));
+    await working('HelpDrawer');
+  });
+
+  it('lets the user leave a lesson that cannot be shown', async () => {
+    broken.add('LessonPlayer');
+    useChoices.setState({ lesson: 'gaps' });
+    renderShell();
+    fireEvent.click(within(await screen.findByRole('alert')).getByText('Close'));
+    expect([useChoices.getState().lesson, screen.queryByRole('alert')]).toEqual(['', null]);
+  });
+
+  it('closes a dialog, reports the error, and lets the dialog open again', async () => {
+    broken.add('KeysDialog');
+    openDialog('keys');
+    renderShell();
+    await screen.findAllByText(/KeysDialog is broken/);
+    expect(useChoices.getState().dialog).toBeNull();
+    broken.clear();
+    act(() => openDialog('keys'));
+    await working('KeysDialog');
+  });
+});

@@ -1,0 +1,115 @@
+// Command-line parsing for the CLI and the developer tools. Node's `parseArgs` splits the arguments; this module checks them and words the errors.
+import { existsSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { nearestWord } from '../base/nearest.ts';
+
+/** An invalid command line. The message is for the user. */
+export class UsageError extends Error {
+  override readonly name = 'UsageError';
+}
+
+export interface Syntax<Name extends string> {
+  /** The command's name, for errors. */
+  readonly command: string;
+  /** Options without a value, such as `--json`. */
+  readonly flags?: readonly Name[];
+  /** Options with a value, such as `--seed`. `--out` can also be written `-o`. */
+  readonly values?: readonly Name[];
+  readonly allowPositionals?: boolean;
+}
+
+export interface Option<Name extends string = string> {
+  readonly name: Name;
+  /** Undefined for a flag, and when the value is missing. */
+  readonly value: string | undefined;
+}
+
+export interface Arguments<Name extends string> {
+  /** In the order given, repetitions included. */
+  readonly options: readonly Option<Name>[];
+  readonly positionals: readonly string[];
+}
+
+// An existing file such as `-old.synod` is not a group of short options. A leading NUL, which no real argument contains, hides its dash from parseArgs.
+const escapeFile = (arg: string): string => (/^-[^-]/.test(arg) && arg !== '-o' && existsSync(arg) ? `\0${arg}` : arg);
+const unescapeFile = (arg: string): string => arg.replace('\0', '');
+
+/** @throws UsageError */
+export function parseArguments<const Name extends string>(args: readonly string[], syntax: Syntax<Name>): Arguments<Name> {
+  const { command, flags = [], values = [], allowPositionals = false } = syntax;
+  const known = [...flags, ...values];
+  const { tokens } = parseArgs({
+    args: args.map(escapeFile),
+    options: Object.fromEntries(
+      values.map((name) => [name.slice(2), { type: 'string', ...(name === '--out' && { short: 'o' }) }] as const),
+    ),
+    strict: false, // Strict mode rejects values that start with a dash, and its errors do not say which value is expected.
+    tokens: true,
+  });
+  const unknown = (arg: string): never => {
+    const near = nearestWord(arg, known);
+    throw new UsageError(`${arg} is no option of ${command}${near === null ? '' : `; perhaps you mean ${near}`}.`);
+  };
+  const options: Option<Name>[] = [];
+  const positionals: string[] = [];
+  for (const token of tokens) {
+    const arg = args[token.index]!;
+    if (token.kind === 'positional') positionals.push(allowPositionals ? arg : unknown(arg));
+    if (token.kind !== 'option') continue;
+    const spelling = arg.split('=')[0]!;
+    const name = known.find((n) => n === `--${token.name}`);
+    // `-out` is a mistyped `--out`, not `-o ut`.
+    if (name === undefined || known.some((n) => n === `-${spelling}`)) return unknown(spelling);
+    if (flags.includes(name) && token.value !== undefined) throw new UsageError(`${name} takes no value.`);
+    const value = arg.startsWith('-o=') ? arg.slice('-o='.length) : token.value;
+    options.push({ name, value: value === undefined || (token.inlineValue === true && value === '') ? undefined : unescapeFile(value) });
+  }
+  return { options, positionals };
+}
+
+export function invalidValue({ name, value }: Option, expected: string): never {
+  throw new UsageError(`${name} is ${value ?? 'missing'}; expected ${expected}.`);
+}
+
+/** `noun` names the value in the error: “--out is missing its file.” */
+export function textValue({ name, value }: Option, noun: string): string {
+  if (value === undefined) throw new UsageError(`${name} is missing its ${noun}.`);
+  return value;
+}
+
+export const choiceValue = <const T extends string>(option: Option, choices: readonly T[]): T =>
+  choices.find((choice) => choice === option.value) ?? invalidValue(option, `one of ${choices.join(', ')}`);
+
+/** A positive integer, in any JavaScript notation: `1000000` or `1e6`. */
+export function countValue(option: Option, min: number, max = Infinity): number {
+  const count = Number(option.value);
+  if (Number.isSafeInteger(count) && count >= min && count <= max) return count;
+  return invalidValue(option, max === Infinity ? `a whole number from ${min}` : `${min} to ${max}`);
+}
+
+export function rangeValue(option: Option): { readonly first: number; readonly last: number } {
+  const range = /^(\d{1,10})\.\.(\d{1,10})$/.exec(option.value ?? '') ?? invalidValue(option, 'a range like 1..1000');
+  return { first: Number(range[1]), last: Number(range[2]) };
+}
+
+/** Ignores a help flag after `--`, where it is a file name. A `--` in first position comes from npm and does not count. */
+export function asksForHelp(args: readonly string[]): boolean {
+  const end = args.indexOf('--', 1);
+  return args.slice(0, end < 0 ? undefined : end).some((arg) => arg === '--help' || arg === '-h');
+}
+
+/** Reads a tool's arguments with `read`. Prints the usage and exits on `--help` (code 0) and on a usage error (code 2). */
+export function readArgumentsOrExit<T>(usage: string, read: (args: readonly string[]) => T): T {
+  const args = process.argv.slice(2);
+  if (asksForHelp(args)) {
+    console.log(usage);
+    process.exit(0);
+  }
+  try {
+    return read(args);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    console.error(`${error.message}\n\n${usage}`);
+    process.exit(2);
+  }
+}

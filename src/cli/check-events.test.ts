@@ -1,0 +1,247 @@
+// The engine held against a checker that knows nothing of it: clean runs of random worlds and of the ready worlds pass, and each broken rule that
+// shows in the lines is refused for its own reason. The seeds of broken worlds are such as the search finds something in.
+import { describe, expect, it } from 'vitest';
+import { seedRanges } from '../base/tier-testing.ts';
+import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
+import { SWITCH_NAMES, type SwitchName } from '../protocols/paxos/algorithm/switches.ts';
+import { openScenario } from '../core/scenario/open-scenario.ts';
+import { WORLDS } from '../core/scenario/worlds.ts';
+import { runSeed } from '../core/search/run-seed.ts';
+import { EventLines } from '../core/trace/exports/event-lines.ts';
+import { execute, type Course } from '../core/trace/exports/executed.ts';
+import { written } from '../core/trace/exports/writer.ts';
+import { checkEvents, RULES, type CheckedEvents } from './check-events.ts';
+
+const judge = (course: Course): CheckedEvents => checkEvents(written(new EventLines(course.header), execute(course)));
+
+describe('clean runs', () => {
+  for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 6, soak: 40 }))
+    it(`of random worlds with random faults pass every rule: ${label}`, { tags }, () => {
+      for (const seed of seeds) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
+    });
+
+  it('of the ready worlds pass, but for those that break a rule on purpose', { tags: ['soak'] }, () => {
+    const broken: Record<string, readonly string[]> = {};
+    for (const w of WORLDS) {
+      const opened = openScenario(w.text);
+      if (!opened.ok) throw new Error(opened.error);
+      const { header, journal, startEvent } = opened.value;
+      if (header.config.protocol !== 'multi-paxos') continue; // the format `events` describes Multi-Paxos only
+      const { problems, undecided } = judge({ header, journal, events: startEvent + 1500 });
+      expect([w.id, undecided]).toEqual([w.id, []]);
+      if (problems.length > 0) broken[w.id] = problems.map((p) => p.rule);
+    }
+    expect(broken).toEqual({
+      phantom: ['answered-early'],
+      'runs-twice': ['linearizability', 'exactly-once'],
+      'read-asks-nobody': ['linearizability'],
+      'stale-checkpoint': ['checkpoint'],
+      'own-value': ['adoption', 'agreement'],
+      'disjoint-quorums': ['linearizability', 'agreement', 'results', 'digest'],
+      'early-answers': ['sent-before-sync', 'quorum'],
+    });
+  });
+});
+
+/** The search starts at a seed that is known to break the rule. Later seeds are needed only after a change to the engine. */
+const REASONS: readonly (readonly [name: SwitchName, rule: string, firstSeed?: number])[] = [
+  ['promise-before-sync', 'sent-before-sync'],
+  ['vote-before-sync', 'sent-before-sync'],
+  ['own-value', 'adoption'],
+  ['skip-phase-1', 'quorum'],
+  ['small-quorum', 'quorum'],
+  ['reuse-ballot', 'sent-before-sync'],
+  ['ignore-promise', 'promise-order'],
+  ['reply-early', 'answered-early'],
+  ['checkpoint-past-chosen', 'checkpoint'],
+  ['truncate-early', 'cut-before-sync'],
+  ['forget-sessions', 'exactly-once', 5],
+  ['apply-past-gap', 'order'],
+  ['no-dedup', 'exactly-once'],
+  ['amnesia', 'durability', 9],
+  ['read-without-quorum', 'linearizability', 261],
+  ['lease-below-gap', 'linearizability', 492],
+  ['forget-lease-holders', 'linearizability', 12],
+  ['believe-commit-index', 'agreement', 40],
+  ['two-memberships', 'quorum', 60],
+];
+
+describe('broken worlds', () => {
+  for (const [name, rule, firstSeed = 1] of REASONS)
+    it(`${name} is refused: ${RULES[rule]}`, () => {
+      const found = new Set<string>();
+      for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
+        const run = runSeed(seed, { switches: [name], maxEvents: 1500 });
+        if (run.kind !== 'failed') for (const p of judge(run).problems) found.add(p.rule);
+      }
+      expect([...found]).toContain(rule);
+    });
+});
+
+// A leader whose clock is slow is cut off; its lease, without the bound on drift, outlasts the election of another, which writes.
+const leased = (broken: string): string => `
+cluster n1 n2 n3 exact election=lazy lease=400ms drift=20% seed=3 ${broken}
+timeout n3
+run until leader n3
+run 40ms
+command x=1 to n3
+run until acknowledged 1
+run 40ms
+partition n3 | n1 n2
+run 330ms
+timeout n2
+run 30ms
+command x=2 to n2
+run until acknowledged 2
+command x? leader-lease to n3
+`;
+
+// n3 hears n2 as its leader, not n2's election. A late heartbeat of n1, without rule A5, frees n3 to elect n1, which writes while n2's lease lasts.
+const lateHeartbeat = (broken: string): string => `
+cluster n1 n2 n3 exact timeout=10s lease=400ms heartbeat=50ms pre-vote=no check-quorum=no ${broken}
+timeout n1
+run until leader n1
+command x=1 to n1
+run until applied 1 everywhere
+hold next Heartbeat n1 -> n3
+run 5ms
+crash n1
+restart n1
+run 900ms
+timeout n2
+drop next Prepare n2 -> n3
+run until leader n2
+cut n2 -> n1
+run 120ms
+partition n2 | n1 n3
+deliver Heartbeat n1 -> n3
+timeout n1
+run 40ms
+command x=2 to n1
+run 60ms
+command x? leader-lease to n2
+`;
+
+describe('a lease that a rule no longer guards', () => {
+  it.each([
+    ['no-drift-bound', leased],
+    ['follow-old-leader', lateHeartbeat],
+  ] as const)(`%s is refused: ${RULES['linearizability']}`, (name, scenario) => {
+    for (const [broken, rules] of [
+      [`break=${name}`, ['linearizability']],
+      ['', []],
+    ] as const) {
+      const opened = openScenario(scenario(broken));
+      if (!opened.ok) throw new Error(opened.error);
+      const { header, journal, startEvent } = opened.value;
+      expect(judge({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toEqual(rules);
+    }
+  });
+
+  it('every rule that can be turned off is refused somewhere here', () => {
+    expect([...REASONS.map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort()).toEqual([...SWITCH_NAMES].sort());
+  });
+});
+
+// Two of three nodes have voted for x in one ballot, the third for y in a higher one, which no leader that knows the rules can have proposed.
+const vote = (round: number, node: number, value: string): DiskRecord => ({
+  type: 'vote',
+  ballot: { round, node },
+  slot: 1,
+  entry: { type: 'commands', commands: [{ session: 1, sequence: round, operation: { op: 'put', key: 'v', value } }] },
+  commitIndex: 0,
+});
+
+describe('a run that begins from disks', () => {
+  it('another entry than the one that they have chosen is refused', () => {
+    const opened = openScenario('cluster 3 exact election=lazy\n');
+    if (!opened.ok) throw new Error(opened.error);
+    const { config } = opened.value.header;
+    const startWith = (...votes: readonly DiskRecord[]): readonly string[] => {
+      const disks = votes.map((v, i) => [
+        { lsn: 1, record: { type: 'identity', node: i + 1, incarnation: 0 } as const },
+        { lsn: 2, record: v },
+      ]);
+      const journal = [{ event: 0, at: 0, input: { kind: 'campaign', node: 3 } as const }];
+      return judge({ header: { config, disks }, journal, events: 40 }).problems.map((p) => p.rule);
+    };
+    expect(startWith(vote(1, 1, 'x'), vote(1, 1, 'x'), vote(2, 3, 'y'))).toEqual(['agreement']);
+    expect(startWith(vote(1, 1, 'x'), vote(2, 3, 'y'), vote(2, 3, 'y'))).toEqual([]);
+  });
+});
+
+describe('lines of another system', () => {
+  const header = { format: 'synod-events', version: 1, nodes: ['a'], members: ['a'] };
+  const rulesOf = (...lines: readonly object[]): readonly string[] =>
+    checkEvents([header, ...lines.map((line, i) => ({ event: i + 1, ...line }))].map((l) => JSON.stringify(l))).problems.map((p) => p.rule);
+  const put = (session: number, value: string) => ({ session, sequence: 1, operation: { op: 'put', key: 'x', value } });
+  const get = { session: 9, sequence: 1, operation: { op: 'get', key: 'x' } };
+  const first = [
+    { kind: 'invoke', ...put(1, 'old') },
+    { kind: 'reply', ...put(1, 'old'), result: { version: 1 } },
+  ];
+
+  it('need no more than requests and answers; a write that was not answered may have taken effect, or not', () => {
+    const asked = [...first, { kind: 'invoke', ...put(2, 'new') }, { kind: 'invoke', ...get }];
+    expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 2, value: 'new' } })).toEqual([]);
+    expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 1, value: 'old' } })).toEqual([]);
+    expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 2, value: 'old' } })).toEqual(['linearizability']);
+  });
+});
+
+describe('lines of a system without versions', () => {
+  const header = '{"format":"synod-events","version":1,"nodes":["a","b"],"members":["a","b"]}';
+  const judged = (...lines: readonly string[]): readonly string[] =>
+    checkEvents([header, ...lines.map((l, i) => `{"event":${i + 1},${l}}`)]).problems.map((p) => `${p.rule}: ${p.says}`);
+  const put = '"session":1,"sequence":1,"operation":{"op":"put","key":"x","value":"1"}';
+  const get = (n: number): string => `"session":2,"sequence":${n},"operation":{"op":"get","key":"x"}`;
+
+  it('are judged by their values', () => {
+    const before = [`"kind":"invoke",${get(1)}`, `"kind":"reply",${get(1)},"result":{"value":null}`];
+    const written = [`"kind":"invoke",${put}`, `"kind":"reply",${put}`, `"kind":"invoke",${get(2)}`];
+    expect(judged(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":"1"}`)).toEqual([]);
+    expect(judged(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":null}`)).toEqual([
+      expect.stringMatching(/^linearizability/),
+    ]);
+  });
+
+  it('may have ballots that are numbers, or belong to nodes of any name', () => {
+    for (const [low, high] of [
+      ['9', '10'],
+      ['"3.a"', '"3.b"'],
+      ['"3.n9"', '"3.n10"'],
+    ] as const) {
+      const promises = (first: string, second: string): readonly string[] =>
+        judged(...[first, second].map((ballot) => `"kind":"promise","node":"a","ballot":${ballot}`));
+      expect(promises(low, high)).toEqual([]);
+      expect(promises(high, low)).toEqual([expect.stringMatching(/^promise-order/)]);
+    }
+  });
+
+  it.each([
+    ['"kind":"promise","ballot":"1.a"', 'node is missing'],
+    ['"kind":"promise","node":"a","ballot":"first"', 'ballot is "first"; expected a ballot, as 3.n2'],
+    ['"kind":"invoke","session":1,"sequence":1,"operation":{"op":"put"}', 'operation.key is missing'],
+    ['"kind":"Promise","node":"a"', 'kind is "Promise"; expected one of send, deliver, drop'],
+    ['"kind":"drop",', 'it is not valid JSON'],
+  ])('name what is missing: %s', (line, says) => {
+    expect(judged(line)).toEqual([expect.stringContaining(`format: Line 2: ${says}`)]);
+  });
+
+  it('may have empty lines and a code fence, which count for the number of a line', () => {
+    const header = '{"format":"synod-events","version":1,"nodes":["a"],"members":["a"]}';
+    expect(checkEvents(['```json', header, '', '```'])).toMatchObject({ lines: 1, problems: [] });
+    expect(checkEvents([header, '', '{']).problems[0]!.says).toMatch(/^Line 3: /);
+  });
+});
+
+describe('lines that are none', () => {
+  it('are refused', () => {
+    const run = runSeed(1, { switches: [], maxEvents: 100 });
+    const [header, first, second] = written(new EventLines(run.header), execute(run));
+    const rules = (lines: readonly string[]): readonly string[] => checkEvents(lines).problems.map((p) => p.rule);
+    expect(rules([header!, first!, second!])).toEqual([]);
+    for (const lines of [[], ['x'], [first!], [header!, second!, first!], [header!, '{"event":1'], [header!, 'null']])
+      expect(rules(lines)).toEqual(['format']);
+  });
+});

@@ -1,0 +1,90 @@
+// Every command that takes a scenario, with a text that needs an earlier engine.
+import { describe, expect, it } from 'vitest';
+import { engineOf } from '../runtime/engines/engine-of.ts';
+import { lessonForEngine3, NEEDS_ENGINE_3, STALE_READ } from '../runtime/engines/testing.ts';
+import { namedEngine, withEngine } from '../core/scenario/engine-line.ts';
+import { EXPORTS } from '../core/trace/exports/exports.ts';
+import { ENGINE_VERSION } from '../core/trace/version.ts';
+import { runCli, runCliWithFallback } from './testing.ts';
+
+const NAMED = withEngine(NEEDS_ENGINE_3, 3);
+const NOTICE: unknown = expect.stringContaining('Running on engine 3');
+
+describe('run', () => {
+  it.each([[[]], [['--seed', '9', '--until', '2s']]])('writes a trace of the fallback engine, with options %j', async (options) => {
+    const { out } = await runCli(['run', '-', ...options], NAMED);
+    expect(await runCliWithFallback(['run', '-', ...options], NEEDS_ENGINE_3)).toEqual({ code: 0, out, err: NOTICE });
+    expect(engineOf(out)).toBe(3);
+    expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
+  });
+
+  it('refuses a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
+    const text = STALE_READ.onlyOnEngine3.replace(/run 20ms\n$/, '');
+    const args = ['run', '-', '--until', '1s'];
+    expect(await runCliWithFallback(args, text)).toEqual({ code: 3, out: '', err: expect.stringContaining('cannot be the fallback') });
+    expect(await runCli(args, withEngine(text, 3))).toMatchObject({ code: 1, err: expect.stringContaining('I10') });
+  });
+});
+
+it.each([...EXPORTS.map((e) => e.id), 'svg'])('export as %s gives the same output as for the trace', async (format) => {
+  const args = ['export', '-', '--format', format];
+  const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
+  expect(await runCliWithFallback(args, NEEDS_ENGINE_3)).toEqual({ code: 0, out, err: NOTICE });
+});
+
+it('show describes the run of the fallback engine', async () =>
+  expect(await runCliWithFallback(['show', '-'], NEEDS_ENGINE_3)).toEqual({
+    code: 0,
+    out: expect.stringMatching(/n2 .*candidate/),
+    err: NOTICE,
+  }));
+
+it('explore explains how to get the run onto the current engine', async () =>
+  expect(await runCli(['explore', '-', '--json'], NAMED)).toEqual({
+    code: 3,
+    out: '',
+    err: expect.stringMatching(/needs engine 3.*synod move/),
+  }));
+
+describe('scenario', () => {
+  it.each(['run until leader', 'expect chosen 999'])('writes the current engine into %j', async (text) => {
+    for (const form of [[], ['--json']]) expect(namedEngine((await runCli(['scenario', '-', ...form], text)).out)).toBe(ENGINE_VERSION);
+  });
+
+  it.each([[[]], [['--json']]])('writes the fallback engine, and the output gives the same run, with options %j', async (form) => {
+    const text = NEEDS_ENGINE_3.replace('cluster 3', 'cluster 3 exact');
+    const converted = await runCliWithFallback(['scenario', '-', ...form], text);
+    expect([namedEngine(converted.out), converted.err]).toEqual([3, NOTICE]);
+    expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], withEngine(text, 3)));
+  });
+});
+
+describe('a lesson', () => {
+  it.each([
+    ['lesson', 'no mistakes'],
+    ['handout worksheet', 'image/svg+xml'],
+    ['handout moodle', 'Which node is a candidate?'],
+  ])('runs on its named engine or on the fallback in %s', async (command, expected) => {
+    const args = [...command.split(' '), '-'];
+    const named = await runCli(args, lessonForEngine3('- Engine: 3'));
+    expect(named).toEqual({ code: 0, out: expect.stringContaining(expected), err: '' });
+    expect(await runCliWithFallback(args, lessonForEngine3())).toEqual({ ...named, err: NOTICE });
+  });
+
+  it.each([
+    [ENGINE_VERSION, ':22: “candidacy n2” did not come'],
+    [99, 'Engine 99 is unknown'],
+  ])('has a mistake if it names engine %i', async (engine, mistake) =>
+    expect(await runCli(['lesson', '-'], lessonForEngine3(`- Engine: ${engine}`))).toMatchObject({
+      code: 1,
+      out: expect.stringContaining(mistake),
+    }),
+  );
+});
+
+it.each(['run', 'show', 'explore', 'scenario'])('%s refuses an unknown engine', async (command) =>
+  expect(await runCli([command, '-'], 'engine 99\n')).toEqual({ code: 3, out: '', err: expect.stringContaining('Engine 99 is unknown') }),
+);
+
+it('other tests cannot use the fallback unnoticed', () =>
+  expect(runCli(['run', '-'], NEEDS_ENGINE_3)).rejects.toThrow('relies on the fallback'));

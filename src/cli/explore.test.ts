@@ -1,0 +1,47 @@
+// What can still happen, from the command line: in words, as JSON, as a trace; and what docs/reference/model-checker.md says of bounds that are explored completely.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { runCli, useTempFolder } from './testing.ts';
+
+const { at } = useTempFolder();
+const FOLDER = 'src/features/explore/model';
+const DUEL = `${FOLDER}/testdata/two-candidates.txt`;
+
+/** A row of the table: the scenario with its options, and the states. */
+const ROWS = [...readFileSync('docs/reference/model-checker.md', 'utf8').matchAll(/^\| .* \| `(\S+\.txt.*)` \| ([\d,]+) \|$/gm)].map(
+  ([, command, states]) => ({ command: command!, states: Number(states!.replaceAll(',', '')) }),
+);
+const MAX_QUICK_STATES = 1_500;
+const MAX_STATES = 30_000;
+
+describe('npm run synod -- explore', () => {
+  it('tells which entries can still be chosen, and each history step by step', async () => {
+    const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--events', '--can', 'leader n3']);
+    expect(code).toBe(0);
+    expect(out).toContain('Slot 1 can still hold');
+    expect(out).toMatch(/^ {2}x=1 {3}after 8 steps\n {5}1 {2}What n1 wrote is synced\.$/m);
+    expect(out).toMatch(/“leader n3” can come/);
+  });
+
+  it('writes each history as a branch of a trace that verifies', async () => {
+    const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--json', '--out', at('futures.synod')]);
+    expect([code, JSON.parse(out)]).toEqual([0, expect.objectContaining({ end: 'states', states: 5000 })]);
+    expect(await runCli(['verify', at('futures.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('3 branches') });
+  });
+
+  it('ends with 1 where a check can fail, and with 3 at bounds or a condition that cannot be kept or read', async () => {
+    writeFileSync(at('broken.txt'), 'cluster 3 clients=0 break=promise-before-sync');
+    const broken = await runCli(['explore', at('broken.txt'), '--timeouts', '1', '--crashes', '1']);
+    expect([broken.code, broken.out]).toEqual([1, expect.stringContaining('I4: A crash took a promise that n1 had already sent.')]);
+    expect(await runCli(['explore', DUEL, '--crashes', '99'])).toMatchObject({ code: 3, err: expect.stringContaining('expected 0 to 15') });
+    expect((await runCli(['explore', DUEL, '--can', 'leader of all'])).code).toBe(3);
+  });
+
+  for (const { command, states } of ROWS.filter((r) => r.states <= MAX_STATES))
+    it(`explores completely: ${command}`, { tags: states > MAX_QUICK_STATES ? ['slow'] : [] }, async () => {
+      const [file, ...options] = command.split(' ');
+      const { code, out } = await runCli(['explore', `${FOLDER}/testdata/${file}`, ...options]);
+      expect([code, out]).toEqual([0, expect.stringContaining('Complete: ')]);
+      expect(out).toContain('No check can fail.');
+    });
+});

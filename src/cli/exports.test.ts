@@ -1,0 +1,110 @@
+// What exports say of certain runs: requests that go on to another node, messages dropped by hand, promises that report votes, and a run that a
+// check has stopped before the wrong answer came to its client.
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { openScenario } from '../core/scenario/open-scenario.ts';
+import { WORLDS } from '../core/scenario/worlds.ts';
+import { checkOperations } from '../core/checks/linearizability/check.ts';
+import type { ClientOperation } from '../core/checks/linearizability/operations.ts';
+import type { HistoryLine } from '../core/trace/exports/client-history.ts';
+import { execute, type Course } from '../core/trace/exports/executed.ts';
+import { exportCourse, type ExportId } from '../core/trace/exports/exports.ts';
+
+function courseOf(scenario: string, more = 0): Course {
+  const opened = openScenario(scenario);
+  if (!opened.ok) throw new Error(opened.error);
+  const { header, journal, startEvent } = opened.value;
+  return { header, journal, events: startEvent + more };
+}
+
+const linesOf = (course: Course, id: ExportId): readonly string[] =>
+  [...exportCourse(course, id)]
+    .map((part) => part.text)
+    .join('')
+    .trimEnd()
+    .split('\n');
+
+const LED = `
+cluster 3 exact election=lazy
+timeout n1
+run until leader n1
+`;
+
+describe('a request that is sent on to the leader', () => {
+  it('is one span', () => {
+    const lines = linesOf(courseOf(`${LED}run 15ms\ncommand x=1 to n2\nrun until acknowledged 1\n`), 'chrome');
+    const phases = lines.flatMap((l) => (l.includes('"cat":"request"') ? [/"ph":"(.)"/.exec(l)![1]] : []));
+    expect(phases).toEqual(['n', 'b', 'e']);
+  });
+});
+
+describe('a sequence diagram', () => {
+  it('has messages that were dropped by hand', () => {
+    const lines = linesOf(courseOf(`${LED}command x=1 to n1\nrun until open 1\ndrop Accept 1 n1 -> n2\nrun 100ms\n`), 'mermaid');
+    expect(lines).toContain('  n1-xn2: Accept 1.n1 slot 1 x=1');
+  });
+
+  it('says which votes a promise reports', () => {
+    const voted = 'command v=x to n1\nrun until open 1\ndrop Accept n1 -> n2\nrun until synced 1 on n3\ncrash n1\n';
+    const lines = linesOf(courseOf(`${LED}${voted}timeout n2\nrun until leader n2\n`), 'mermaid');
+    expect(lines).toContain('  n3->>n2: Promise 2.n2 from slot 1 reports slot 1 (1.n1, v=x)');
+  });
+});
+
+describe('a leader that is asked for a read under a follower’s lease', () => {
+  it('is said to ask a quorum, not itself', () => {
+    const course = courseOf(`${LED}command k? follower-lease to n1\nrun until answer\n`);
+    const said = Array.from(execute(course), (event) => event.said().text).join('\n');
+    expect(said).toContain('for your read of k, and asks a quorum whether it still leads');
+    expect(said).not.toContain('asks the leader');
+  });
+});
+
+/** The run up to the event at which a check speaks, as it is kept. */
+function stopped(course: Course): Course {
+  for (const { world, violation } of execute(course)) if (violation !== null) return { ...course, events: world.events };
+  throw new Error('No check has spoken.');
+}
+
+/** A line of the history with its answer, for the checker of Synod. */
+const operationOf = (asked: HistoryLine, ended: HistoryLine): ClientOperation => ({
+  client: 0,
+  session: asked.process,
+  sequence: asked.index,
+  operation: { op: asked.f, key: asked.key, value: asked.value ?? '', expect: asked.expect ?? 0 } as ClientOperation['operation'],
+  invoked: asked.index,
+  invokedAt: asked.time,
+  answered: ended.type === 'info' ? null : ended.index,
+  answeredAt: ended.time,
+  result:
+    ended.type === 'info' ? null : { version: ended.version!, ...(ended.value !== null && asked.f === 'get' && { value: ended.value }) },
+  mode: 'log',
+});
+
+describe('the history of a run that a check has stopped', () => {
+  it('has the wrong answer, which was on its way', () => {
+    const lines = linesOf(stopped(courseOf(WORLDS.find((w) => w.id === 'read-asks-nobody')!.text, 500)), 'history').map(
+      (l) => JSON.parse(l) as HistoryLine,
+    );
+    const judge = (history: readonly HistoryLine[]): string | undefined => {
+      const operations = history.flatMap((asked) => {
+        const ended = history.find((l) => l.process === asked.process && l.index > asked.index);
+        return asked.type === 'invoke' ? [operationOf(asked, ended!)] : [];
+      });
+      return checkOperations(operations).window?.key;
+    };
+    expect(lines.at(-1)).toMatchObject({ type: 'ok', f: 'get', received: false });
+    expect(judge(lines)).toBe('x');
+    expect(judge(lines.map((l) => (l.received === false ? { ...l, type: 'info' } : l)))).toBeUndefined();
+  });
+});
+
+describe('public/synod-porcupine.go', () => {
+  it('reads fields that the history has', () => {
+    const [first, ...more] = linesOf(courseOf('cluster 3 seed=5 clients=3\nrun 3s\n'), 'history');
+    const known = new Set([first!, ...more].flatMap((l) => Object.keys(JSON.parse(l) as object)));
+    const fields = [...readFileSync('public/synod-porcupine.go', 'utf8').matchAll(/`json:"(\w+)"`/g)].map((m) => m[1]);
+    expect(fields.length).toBeGreaterThan(5);
+    for (const field of fields) expect(known).toContain(field);
+  });
+});

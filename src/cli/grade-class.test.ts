@@ -1,0 +1,137 @@
+// Grades the same files with the CLI and with the page's store and worker, all in this process.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { writeAnswers } from '../features/lessons/state/answers.ts';
+import { chooseAsAssignment, forgetHandIns, takeHandIns, useGrading, type GradingState } from '../features/homework/state/grading.ts';
+import { buildRoster } from '../features/homework/submissions/hand-in-roster.ts';
+import { worksWith, type GradingWorker } from '../ui/state/side-workers.ts';
+import { rowsOf } from '../features/homework/ui/rows.ts';
+import { gradeClass } from '../features/homework/job/grading.ts';
+import type { Options } from './command-line.ts';
+import { gradeCommand } from './grade-command.ts';
+
+const grade = (): GradingWorker => ({
+  onmessage: null,
+  onerror: null,
+  terminate: vi.fn(),
+  postMessage(message): void {
+    void gradeClass(
+      { post: (data) => this.onmessage?.(new MessageEvent('message', { data })), now: () => 0, sleep: () => Promise.resolve() },
+      message,
+    );
+  },
+});
+worksWith({ grade, search: vi.fn(), export: vi.fn(), measure: vi.fn(), rescue: null, explore: vi.fn(), whatIf: vi.fn() });
+
+const pathOf = (name: string): string => join(import.meta.dirname, 'testdata/grading', name);
+const fixture = (name: string): File => new File([readFileSync(pathOf(name))], name);
+
+async function finished(): Promise<GradingState> {
+  await vi.waitUntil(() => ['done', 'failed'].includes(useGrading.getState().stage), { interval: 2, timeout: 60_000 });
+  return useGrading.getState();
+}
+const drop = (...files: File[]): Promise<GradingState> => takeHandIns(files).then(finished);
+const verdicts = (state: GradingState): readonly string[] =>
+  rowsOf(state).map((row) => `${row.name} ${row.graded?.grade.verdict ?? 'refused'}`);
+
+interface Output {
+  readonly grades: readonly { readonly student: string; readonly studentId: string; readonly verdict: string; readonly why: string }[];
+  readonly otherFiles: readonly { readonly why: string }[];
+}
+
+async function cli(...names: string[]): Promise<Output> {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  try {
+    const options: Partial<Options> = { files: names.map(pathOf), json: true, progress: false };
+    await gradeCommand(options as Options);
+    return JSON.parse(String(write.mock.lastCall![0])) as Output;
+  } finally {
+    write.mockRestore();
+  }
+}
+
+beforeEach(forgetHandIns);
+
+const MOODLE = ['Ana Test passed', 'Bo Müller failed', 'Cy Probe refused'];
+
+describe('the page and the CLI agree', () => {
+  it.each([
+    ['moodle.zip', MOODLE],
+    ['CS_451_2026_Fall-Homework 1-77.zip', MOODLE],
+    ['moodle-docx-first-stored.zip', MOODLE],
+    ['student-challenge.zip', MOODLE],
+    ['win-backslash.zip', MOODLE],
+    ['moodle-blind.zip', ['Participant (1) passed', 'Participant (2) failed', 'Participant (3) refused']],
+    ['canvas.zip', ['müllerbo failed', 'probecy refused', 'testana passed', 'testdi refused']],
+    ['canvas-anon.zip', ['anon_aB3dE passed', 'anon_x9YzQ failed']],
+    ['mac.zip', ['Cy refused', 'Zoë Müller passed', '李 试 failed']],
+    ['win-850.zip', ['João Müller failed', 'Søren Weiß passed']],
+  ])('on %s', async (name, expected) => {
+    const state = await drop(fixture(name));
+    const { grades, otherFiles } = await cli('challenge.txt', name);
+    expect(verdicts(state).toSorted()).toEqual(expected);
+    expect(grades.map((g) => `${g.student} ${g.verdict}`).sort()).toEqual(expected);
+    expect(
+      rowsOf(state)
+        .map((r) => [r.studentId, r.graded?.grade.why ?? r.refusal])
+        .sort(),
+    ).toEqual(grades.map((g) => [g.studentId, g.why]).sort());
+    expect(buildRoster(state.handIns).otherFiles.map((f) => f.refusal)).toEqual(otherFiles.map((f) => f.why));
+  });
+
+  it.each([
+    ['race-challenge.txt', 'race.synod', [], null],
+    ['old-challenge.txt', 'old-hand-in.synod', ['one-way.txt'], expect.stringContaining('engine 3')],
+  ])('that %s passes %s', async (challenge, run, others, notice) => {
+    expect(verdicts(await drop(...[challenge, run, ...others].map(fixture)))).toEqual([expect.stringMatching(/ passed$/)]);
+    expect(useGrading.getState().assignment).toMatchObject({ notice });
+    expect((await cli(challenge, run)).grades).toMatchObject([{ verdict: 'passed' }]);
+  });
+});
+
+describe('the page', () => {
+  const [ana, bo, easier] = Object.values(unzipSync(readFileSync(pathOf('student-challenge.zip')))).map((bytes) => strFromU8(bytes)) as [
+    string,
+    string,
+    string,
+  ];
+  const loose = (...texts: string[]): File[] => texts.map((text, i) => new File([text], `file${i}`));
+
+  it('uses a challenge among loose hand-ins only if the teacher chooses it', async () => {
+    expect(verdicts(await drop(...loose(ana, bo, easier)))).toEqual(['Ana Test passed', 'Bo Müller failed', 'file2 refused']);
+    chooseAsAssignment(2);
+    expect(verdicts(await finished())).toEqual(['Ana Test failed', 'Bo Müller passed']);
+  });
+
+  it('uses a challenge that is dropped beside the archive', async () =>
+    expect(await drop(fixture('moodle.zip'), ...loose(easier))).toMatchObject({
+      assignmentFile: 'file0',
+      assignment: { goals: ['crashed n2'] },
+    }));
+
+  it('does not let the first student choose the start', async () => {
+    const otherSeed = bo.replace('"seed":42', '"seed":7');
+    expect(verdicts(await drop(...loose(otherSeed, ana, bo)))).toEqual(['Ana Test passed', 'Bo Müller refused', 'Bo Müller failed']);
+  });
+
+  it('gives each student one vote, and asks for the assignment after a tie', async () => {
+    const altered = strToU8(bo.replace('goal leader n3', 'goal up n1'));
+    const archive = zipSync({ bo_1_1_a: altered, bo_1_2_b: altered, ana_2_3_a: strToU8(ana) });
+    expect((await drop(new File([archive], 'all.zip'))).error).toMatch(/do not agree/);
+  });
+
+  it('keeps the lesson answers of namesakes', async () => {
+    const answers = writeAnswers({ author: 'Ana', lesson: 'Quorums', answers: [] });
+    await drop(new File([answers], 'ana_1_1_answers.json'));
+    expect((await drop(new File([answers], 'ana_2_2_answers.json'))).answers).toHaveLength(2);
+  });
+
+  it('discards files that are still being read when the table is cleared', async () => {
+    const reading = takeHandIns([fixture('moodle.zip')]);
+    forgetHandIns();
+    await reading;
+    expect(useGrading.getState()).toMatchObject({ stage: 'idle', handIns: [] });
+  });
+});

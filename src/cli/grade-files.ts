@@ -1,0 +1,91 @@
+// Turns the arguments of `grade` into files for the reader that the page also uses.
+import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { join } from 'node:path';
+import { unusable } from '../features/homework/submissions/hand-in-content.ts';
+import { NO_OWNER } from '../features/homework/submissions/hand-in-owners.ts';
+import { readHandIns, splitPath, type BroughtFile, type HandIn } from '../features/homework/submissions/hand-ins.ts';
+import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
+import { isRefused } from '../runtime/host/refused.ts';
+import { scenarioText } from './files.ts';
+
+export interface ArgumentFile extends HandIn {
+  /** The index of the argument that contained the file. */
+  readonly argument: number;
+  /** The argument names this file, and not a folder or archive around it. */
+  readonly isNamed: boolean;
+}
+
+/** Returns the files in the order of the arguments. */
+export async function readArguments(names: readonly string[]): Promise<readonly ArgumentFile[]> {
+  const brought = names.flatMap((name, argument) => filesOf(name).map((file) => ({ ...file, argument })));
+  const byArgument = names.map((): HandIn[] => []);
+  for (const file of await readHandIns(brought)) byArgument[brought[file.inputIndex]!.argument]!.push(file);
+  return names.flatMap((name, argument) => {
+    const files = byArgument[argument]!;
+    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(placeholder(name, ''));
+    return files.map((file) => ({ ...(file.path === name ? readNamed(file) : file), argument, isNamed: file.path === name }));
+  });
+}
+
+/** A row for an argument that yielded no file. */
+export const placeholder = (path: string, refusal: string): HandIn => ({
+  ...NO_OWNER,
+  ...unusable(refusal),
+  path,
+  size: 0,
+  inArchive: false,
+  inputIndex: -1,
+});
+
+/** A named argument may also be a ready world, a pipe, or a scenario without a `title` or `cluster` line. */
+function readNamed(file: HandIn): HandIn {
+  if (file.text !== null) return file;
+  try {
+    return { ...file, kind: 'scenario', text: scenarioText(file.path), refusal: '' };
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return { ...file, refusal: file.refusal || error.message };
+  }
+}
+
+function filesOf(name: string): readonly BroughtFile[] {
+  const stats = statOf(name);
+  if (stats === null || !(stats.isFile() || stats.isDirectory())) return [];
+  const parentFolders = splitPath(name).length - 1;
+  return walk(name, []).map((file) => ({ ...file, parentFolders }));
+}
+
+/** Follows symbolic links. An entry that cannot be read becomes a file whose read fails, so that it gets a row. */
+function walk(path: string, ancestors: readonly string[]): readonly BroughtFile[] {
+  try {
+    const stats = statSync(path);
+    if (stats.isFile()) return [{ path, source: fileSource(path, stats.size) }];
+    const real = realpathSync(path);
+    return ancestors.includes(real) ? [] : readdirSync(path).flatMap((name) => walk(join(path, name), [...ancestors, real]));
+  } catch (error) {
+    return [{ path, source: { size: 0, read: () => Promise.reject(error) } }];
+  }
+}
+
+function statOf(name: string): Stats | null {
+  try {
+    return name.startsWith('world:') || name === '-' ? null : statSync(name);
+  } catch {
+    return null;
+  }
+}
+
+const fileSource = (path: string, size: number): ByteSource => ({
+  size,
+  async read(offset, length) {
+    const file = await open(path);
+    try {
+      const bytes = new Uint8Array(Math.max(0, Math.min(length, size - offset)));
+      const { bytesRead } = await file.read(bytes, 0, bytes.length, offset);
+      return bytes.subarray(0, bytesRead);
+    } finally {
+      await file.close();
+    }
+  },
+});

@@ -1,0 +1,28 @@
+// npm run synod -- export --format html: a run as a stand-alone page. The template is part of the built page.
+import { readFileSync } from 'node:fs';
+import { isTrace } from '../runtime/engines/engine-of.ts';
+import { fillPage, TEMPLATE_NAME } from '../core/trace/stand-alone.ts';
+import { Refused } from '../runtime/host/refused.ts';
+import { openTrace } from '../runtime/traces/opened.ts';
+import { builtFile } from './built-page.ts';
+import { scenarioText } from './files.ts';
+import type { Pace } from './pace.ts';
+import { traceScenario } from './run-command.ts';
+import { engineForScenario } from './scenario-source.ts';
+
+/** The page with the run of a trace’s file, or of a scenario as it opens. `event`: the moment at which it opens; null: at the start, playing. */
+export async function standAlonePage(name: string, event: number | null, branch: string | null, pace: Pace): Promise<string> {
+  if (branch !== null)
+    throw new Refused('html holds all branches of the run, and opens the current one: --branch is for the other formats.');
+  const { trace, title } = await traceOf(name, pace);
+  const template = builtFile(TEMPLATE_NAME);
+  const filled = fillPage(readFileSync(template, 'utf8'), { trace, title, event, embed: false });
+  if (!filled.ok) throw new Refused(`${template}: ${filled.error} Build it anew: npm run build.`);
+  return filled.value;
+}
+
+async function traceOf(name: string, pace: Pace): Promise<{ readonly trace: string; readonly title: string }> {
+  const text = scenarioText(name);
+  if (isTrace(text)) return { trace: text, title: openTrace({ name, text }).run.title };
+  return traceScenario(await engineForScenario({ name, text }), null, pace);
+}

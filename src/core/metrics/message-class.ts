@@ -1,0 +1,25 @@
+// To which part of the protocol messages are counted.
+import type { AnyFlight, AnyRecord } from '../sim/events.ts';
+import type { MessageKind } from '../sim/messages/spec.ts';
+import { kindOf } from '../sim/messages/table.ts';
+
+export type MessageClass = 'phase1' | 'phase2' | 'client' | 'learning' | 'heartbeat';
+
+const CLASSES: Readonly<Record<MessageKind, MessageClass>> = {
+  phase1: 'phase1',
+  phase2: 'phase2',
+  heartbeat: 'heartbeat',
+  lease: 'heartbeat',
+  'catch-up': 'learning',
+  checkpoint: 'learning',
+  membership: 'learning',
+  client: 'client',
+};
+
+/** Null: nothing that `record` has sent over the network. A Reject, and members named in answer, belong to what they answer (A1, A3, A4, A5). */
+export function classOf(f: AnyFlight, { number, happening }: AnyRecord): MessageClass | null {
+  if (f.from === f.to || f.sentBy !== number) return null;
+  const { type } = f.message;
+  const answers = (type === 'Reject' || type === 'Members') && happening.kind === 'deliver';
+  return CLASSES[kindOf(answers ? happening.flight.message : f.message)];
+}

@@ -1,0 +1,64 @@
+// The model against the engine: in every world where it gives a figure, what is measured is near it; where things are sent again and again, it is silent.
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { foresee, predict } from './model.ts';
+import { measureValue, type SweepPoint } from '../../features/sweep/model/sweep.ts';
+
+const BUSY = { clients: 16, thinkMicros: 0 };
+const QUICK = { ...BUSY, delayMicros: 1_000, jitterMicros: 0 };
+
+function measured(change: Partial<Config>): SweepPoint {
+  const base = { ...DEFAULT_CONFIG, ...change };
+  const work = measureValue({ base, field: 'nodes', values: [], warmUpMicros: 1_000_000, spanMicros: 4_000_000 }, base.nodes);
+  for (;;) {
+    const piece = work.next();
+    if (piece.done === true) return piece.value;
+  }
+}
+
+const NEAR: readonly (readonly [string, Partial<Config>])[] = [
+  ['the default world', {}],
+  ['under load', BUSY],
+  ['one node', { ...BUSY, nodes: 1, syncMicros: 8_000 }],
+  ['nine nodes', { ...BUSY, nodes: 9 }],
+  ['Basic Paxos, one client', { election: 'basic', clients: 1 }],
+  ['Basic Paxos, three clients that do not think', { election: 'basic', clients: 3, thinkMicros: 0 }],
+  ['a sync for each record', { ...QUICK, syncMicros: 8_000, syncPolicy: 'each' }],
+  ['a sync for all that waits', { ...QUICK, syncMicros: 8_000 }],
+  ['a battery', { ...QUICK, syncMicros: 8_000, battery: true }],
+  ['a slow disk at the leader, which nobody waits for', { ...BUSY, nodeSyncMicros: [40_000] }],
+  ['a slow disk at one follower', { ...BUSY, nodeSyncMicros: [null, 40_000] }],
+  ['a window of one', { ...BUSY, window: 1 }],
+  ['a busy processor', { ...BUSY, sendMicros: 500, receiveMicros: 500 }],
+  ['narrow links', { ...BUSY, bandwidthKibPerSecond: 20 }],
+  ['a full network card', { ...BUSY, cardKibPerSecond: 100 }],
+  ['a batch that never fills', { clients: 2, thinkMicros: 0, batchSize: 8, batchMicros: 20_000 }],
+  ['impatient clients', { ...BUSY, clients: 32, clientTimeoutMicros: 50_000 }],
+];
+
+describe('the model', () => {
+  it.each(NEAR)('is near what is measured: %s', { tags: ['slow'] }, (_, change) => {
+    const { model, perSecond, p50Micros, phase1, phase2 } = measured(change);
+    const off = (found: number | null, foreseen: number | null): number => Math.abs(found! / foreseen! - 1);
+    expect(off(perSecond, model.perSecond), `${perSecond} a second, by the model ${model.perSecond}`).toBeLessThan(0.12);
+    expect(off(p50Micros, model.latencyMicros), `${p50Micros} µs, by the model ${model.latencyMicros}`).toBeLessThan(0.15);
+    expect(phase1! - model.phase1!).toBeLessThan(0.8);
+    if (model.phase2 !== null) expect(Math.abs(phase2! - model.phase2)).toBeLessThan(0.8);
+  });
+
+  it('is silent where repeats make repeats: Basic Paxos under load, a link that every Accept fills', () => {
+    const silent = { phase1: null, phase2: null, perSecond: null, latencyMicros: null };
+    for (const change of [{ ...BUSY, election: 'basic' } as const, { ...BUSY, bandwidthKibPerSecond: 5 }])
+      expect(measured(change).model).toEqual(silent);
+  });
+
+  it('is silent about what it does not know', () => {
+    for (const change of [{ protocol: 'raft' } as const, { thrifty: true }, { quorum1: 4, quorum2: 2 }])
+      expect(foresee({ ...DEFAULT_CONFIG, ...change })).toMatchObject({ phase2: null, perSecond: null });
+  });
+
+  it('knows that a leader’s card fills with the number of nodes', () => {
+    const full = (nodes: number): number => predict({ ...DEFAULT_CONFIG, nodes, cardKibPerSecond: 100, window: 64 }).fullPerSecond;
+    expect(full(3) / full(9)).toBeGreaterThan(3);
+  });
+});

@@ -1,0 +1,53 @@
+// What made an event happen, in a few words: "n1’s Prepare at 402.730". From the record alone: the world keeps no past records.
+import { formatTime, nameOf, YOU, type EventNumber } from '../../base/units.ts';
+import type { TimerName } from '../../protocols/paxos/algorithm/effects.ts';
+import type { AnyRecord } from '../sim/events.ts';
+import type { Terms } from '../sim/terms.ts';
+import { clientOwn } from './wording.ts';
+
+/** The event that made it happen; null for inputs, and for timers and first commands that were set before the first event. */
+export function causeOf(record: AnyRecord): EventNumber | null {
+  const set = record.happening.kind === 'timer' || record.happening.kind === 'client';
+  return record.cause === null || (set && record.cause === 0) ? null : record.cause;
+}
+
+/** '' where nothing inside the run caused it. */
+export function causeText(record: AnyRecord, t: Terms): string {
+  const { happening: h } = record;
+  const cause = causeOf(record);
+  if (cause === null) return '';
+  switch (h.kind) {
+    case 'deliver':
+      return h.flight.from === h.flight.to ? `its own sync at ${formatTime(h.flight.sentAt)}` : sentText(h.flight);
+    case 'lose':
+      return sentText(h.flight);
+    case 'sync':
+      return `the sync begun at ${formatTime(h.began)}`;
+    case 'group':
+      return 'a record written before';
+    case 'timer':
+      return t(TIMERS[h.timer]);
+    case 'client':
+      return h.what === 'timeout' ? `${clientOwn(h.client)} unanswered request` : `${clientOwn(h.client)} wait`;
+    case 'input':
+      return '';
+  }
+}
+
+const sentText = (f: { readonly from: number; readonly message: { readonly type: string }; readonly sentAt: number }): string =>
+  `${f.from === YOU ? 'your' : `${nameOf(f.from)}’s`} ${f.message.type} at ${formatTime(f.sentAt)}`;
+
+const TIMERS: Readonly<Record<TimerName, string>> = {
+  election: 'its election time-out',
+  candidacy: 'its time-out as a candidate',
+  heartbeat: 'its heartbeat timer',
+  probe: 'the round of probes that it began',
+  resend: 'its resend timer',
+  'catch-up': 'its catch-up timer',
+  learn: 'its wait for what is chosen',
+  batch: 'the batch that it began',
+  checkpoint: 'the checkpoint that it began',
+  'checkpoint-idle': 'its wait for a quiet moment',
+  'checkpoint-bound': 'its wait for the others’ checkpoints',
+  lease: 'the lease that it had noted',
+};

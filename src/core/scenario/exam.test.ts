@@ -1,0 +1,58 @@
+// Elections as exams ask for them: ballots by their number, and proposers that are no acceptors.
+import { expect, it } from 'vitest';
+import { Checks } from '../../protocols/paxos/checks/checks.ts';
+import type { Input } from '../sim/inputs.ts';
+import { Chaos } from '../search/chaos.ts';
+import { drawConfig } from '../search/draw-config.ts';
+import { makeWorld } from '../sim/world.ts';
+import { openScenario } from './open-scenario.ts';
+
+function errorOf(...lines: readonly string[]): string {
+  const opened = openScenario(lines.join('\n'));
+  return opened.ok ? '' : opened.error;
+}
+
+it('[E10] a ballot has the number that is asked for, and never one that the node has seen', () => {
+  const begin = ['cluster 5 exact election=lazy', 'timeout n5 ballot 18', 'run 100ms', 'expect ballot 18.n5'];
+  expect(errorOf(...begin)).toBe('');
+  expect(errorOf(...begin, 'timeout n2 ballot 7')).toContain('n2 has seen ballot 18');
+  expect(errorOf('cluster 3 protocol=raft', 'timeout n2 ballot 7')).toContain('Raft has no ballots');
+});
+
+it('[E10] a proposer that is no acceptor needs two promises of three, and two votes', () => {
+  const onePromise = ['cluster 3 exact election=lazy', 'add-node', 'partition n1 n4 | n2 n3', 'timeout n4 as proposer', 'run 100ms'];
+  expect(errorOf(...onePromise, 'expect no leader and promised 1.n4 on n1')).toBe('');
+  const oneVote = [
+    ...onePromise,
+    'heal',
+    'run until leader n4',
+    'partition n1 n4 | n2 n3',
+    'command x=1 to n4',
+    'run 100ms',
+    'expect voted 1 on n1',
+  ];
+  expect(errorOf(...oneVote, 'expect chosen 1')).toContain('chosen 1');
+  expect(errorOf(...oneVote, 'heal', 'run until acknowledged x=1')).toBe('');
+});
+
+it('[E10] such proposers break no check in random runs', () => {
+  let led = 0;
+  for (let seed = 1; seed <= 60; seed++) {
+    const world = makeWorld({ config: drawConfig(seed, []) });
+    const checks = new Checks(world);
+    const chaos = new Chaos(seed);
+    const outsider = world.nodes.length + 1;
+    const inputs: Input[] = [{ kind: 'add-node' }];
+    while (world.events < 1200) {
+      if (world.events % 150 === 9) inputs.push({ kind: 'campaign', node: outsider, proposer: true });
+      const isInput = inputs.length > 0;
+      const record = isInput ? world.apply(inputs.shift()!, world.now) : world.step();
+      if (record === null) break;
+      const found = checks.observe(record, world);
+      if (found !== null) expect.fail(`Seed ${seed}: ${found.says}`);
+      if (!isInput) inputs.push(...chaos.after(record, world));
+      if (record.actor === outsider && record.notes.some((n) => n.kind === 'lead')) led++;
+    }
+  }
+  expect(led).toBeGreaterThan(30);
+});

@@ -1,0 +1,158 @@
+// A scenario's text, read: blocks of lines, each with the output that it is expected to give (docs/reference/scenarios.md, Form). Nothing is run here.
+// Text may come from a stranger's file, so its size is bounded.
+import { ok, refuse, type Result } from '../../base/result.ts';
+import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import type { RunHeader } from '../sim/inputs.ts';
+import { isDirective, takeDirective, type Directive } from './directive.ts';
+import { disksOf, whyImpossible } from './table.ts';
+import { attempt, Words } from './words.ts';
+
+export interface Step {
+  /** Where it stands, for sentences: `Line 7`, or, in JSON, `Step 3`. */
+  readonly where: string;
+  readonly directive: Directive;
+}
+
+/** Lines without an empty one between them. */
+export interface Block {
+  /** Comments and directives as they stand. */
+  readonly source: readonly string[];
+  readonly steps: readonly Step[];
+  /** What stands under `----`; null where there is no `----`. */
+  readonly expected: readonly string[] | null;
+}
+
+export interface Scenario {
+  readonly title: string;
+  /** The engine version that the text names, or null. */
+  readonly engine: number | null;
+  /** What it is about: a sentence or two. */
+  readonly about: string;
+  readonly group: string;
+  /** What a person might try. */
+  readonly tries: readonly string[];
+  readonly config: Config;
+  /** What the disks hold when it begins; absent: it begins with new nodes. */
+  readonly disks?: RunHeader['disks'];
+  readonly blocks: readonly Block[];
+}
+
+const MAX_TEXT = 200_000;
+const MAX_STEPS = 2_000;
+const RULE = '----';
+
+/** The scenario, or a sentence with line, found and wanted. */
+export function parseScenario(text: string): Result<Scenario> {
+  const reading: Reading = { nodes: DEFAULT_CONFIG.nodes, steps: [], begun: false, acts: false };
+  const blocks = readBlocks(text, reading);
+  if (!blocks.ok) return blocks;
+  const table = readTable(reading);
+  return table.ok ? ok({ ...assemble(blocks.value, reading.steps), ...table.value }) : table;
+}
+
+/** Lines for a cluster of so many nodes that runs already. */
+export const parseLines = (text: string, nodes: number): Result<readonly Block[]> =>
+  readBlocks(text, { nodes, steps: [], begun: true, acts: true });
+
+interface Reading {
+  nodes: number;
+  readonly steps: Step[];
+  /** A directive that acts has been read: too late for `cluster`. */
+  begun: boolean;
+  /** Something has happened: too late for what the disks hold. */
+  acts: boolean;
+}
+
+function readBlocks(text: string, reading: Reading): Result<readonly Block[]> {
+  if (text.length > MAX_TEXT) return refuse(`The scenario has ${text.length} characters; expected at most ${MAX_TEXT}.`);
+  const blocks: Block[] = [];
+  for (const lines of splitBlocks(text)) {
+    const block = readBlock(lines, reading);
+    if (!block.ok) return block;
+    blocks.push(block.value);
+  }
+  const steps = reading.steps.reduce((sum, { directive: d }) => sum + (d.kind === 'input' ? (d.times ?? 1) : 1), 0);
+  return steps > MAX_STEPS ? refuse(`The scenario has ${steps} directives; expected at most ${MAX_STEPS}.`) : ok(blocks);
+}
+
+type NumberedLine = readonly [line: number, text: string];
+
+function splitBlocks(text: string): NumberedLine[][] {
+  const blocks: NumberedLine[][] = [[]];
+  text.split(/\r?\n/).forEach((line, i) => {
+    if (line.trim() === '') blocks.push([]);
+    else blocks.at(-1)!.push([i + 1, line]);
+  });
+  return blocks.filter((b) => b.length > 0);
+}
+
+function readBlock(lines: readonly NumberedLine[], reading: Reading): Result<Block> {
+  const rule = lines.findIndex(([, l]) => l.trim() === RULE);
+  const commands = rule < 0 ? lines : lines.slice(0, rule);
+  const steps: Step[] = [];
+  for (const [line, text] of commands) {
+    if (text.trim().startsWith('#')) continue;
+    const step = readLine(line, text, reading);
+    if (!step.ok) return step;
+    steps.push(step.value);
+    reading.steps.push(step.value);
+  }
+  const skipped = lines.slice(commands.length + 1).find(([, text]) => isDirective(text, reading.nodes));
+  if (skipped !== undefined)
+    return refuse(`Line ${skipped[0]}: found a directive under “${RULE}”, where it would not run; expected an empty line before it.`);
+  const expected = rule < 0 ? null : lines.slice(rule + 1).map(([, l]) => l.trimEnd());
+  return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
+}
+
+const isEngineLine = (d: Directive): boolean => d.kind === 'head' && d.name === 'engine';
+
+function readLine(line: number, text: string, reading: Reading): Result<Step> {
+  const read = attempt(`Line ${line}`, () => takeDirective(new Words(text, reading.nodes), reading.nodes));
+  if (!read.ok) return read;
+  const directive = read.value;
+  if (isEngineLine(directive) && reading.steps.some((s) => isEngineLine(s.directive)))
+    return refuse(`Line ${line}: found a second engine line; expected at most one.`);
+  if (directive.kind === 'cluster') {
+    if (reading.begun)
+      return refuse(`Line ${line}: found a second cluster, or one after something has happened; expected it once, at the beginning.`);
+    reading.nodes = directive.config.nodes;
+  }
+  if (directive.kind === 'input' && directive.input.kind === 'add-node') reading.nodes += directive.times ?? 1;
+  if (directive.kind === 'holds') {
+    const { node } = directive.held;
+    if (reading.acts) return refuse(`Line ${line}: found what n${node} holds after something has happened; expected it before that.`);
+    if (reading.steps.some((s) => s.directive.kind === 'holds' && s.directive.held.node === node))
+      return refuse(`Line ${line}: found n${node} a second time; expected one line for each node.`);
+  } else reading.acts ||= directive.kind !== 'head' && directive.kind !== 'trace' && directive.kind !== 'cluster';
+  if (directive.kind !== 'head' && directive.kind !== 'trace') reading.begun = true;
+  return ok({ where: `Line ${line}`, directive });
+}
+
+/** What the `holds` lines say, as disks. */
+function readTable({ steps, nodes }: Reading): Result<Pick<Scenario, 'disks'>> {
+  const lines = steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
+  if (lines.length === 0) return ok({});
+  if (steps.some(({ directive: d }) => d.kind === 'cluster' && d.config.protocol === 'raft'))
+    return refuse(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of Raft.`);
+  const table = lines.map((l) => l.held);
+  const cluster = steps.map((s) => s.directive).find((d) => d.kind === 'cluster');
+  const why = whyImpossible(table, nodes, cluster?.config);
+  return why === null
+    ? ok({ disks: disksOf(table, nodes) })
+    : refuse(`${lines[0]!.where}: no run of the protocol leads to this table: ${why}.`);
+}
+
+function assemble(blocks: readonly Block[], steps: readonly Step[]): Scenario {
+  const directives = steps.map((s) => s.directive);
+  const heads = (name: string): string[] => directives.flatMap((d) => (d.kind === 'head' && d.name === name ? [d.text] : []));
+  const cluster = directives.find((d) => d.kind === 'cluster');
+  return {
+    title: heads('title').join(' '),
+    engine: heads('engine').map(Number)[0] ?? null,
+    about: heads('about').join(' '),
+    group: heads('group').join(' '),
+    tries: heads('try'),
+    config: cluster?.kind === 'cluster' ? cluster.config : DEFAULT_CONFIG,
+    blocks,
+  };
+}

@@ -1,0 +1,144 @@
+// `show`: the world at this moment as text for golden scenarios. Read from outside; nothing here changes anything.
+import { assertNever } from '../../base/assert.ts';
+import { nameOf, type NodeId } from '../../base/units.ts';
+import { printBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { printEntry, printOperation, printSession } from '../../protocols/common/entry.ts';
+import { localTime } from '../sim/clock.ts';
+import { printResult } from '../sim/messages/client.ts';
+import { printMessage } from '../sim/messages/table.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { isWitnessIn } from '../sim/quorums.ts';
+import { readerOf, type Reader } from '../sim/reader.ts';
+import type { AnyNode } from '../sim/sim-node.ts';
+import { termsOf } from '../sim/terms.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import { chosenInFact } from './facts.ts';
+import { printRecord } from '../../protocols/paxos/presentation/terse-records.ts';
+import { printTime } from './terse.ts';
+
+export const SHOWS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
+export type Show = (typeof SHOWS)[number];
+
+/** The lines of what does not need the past; `events` and `checks` are the script's own. */
+export function showWorld(show: Exclude<Show, 'events' | 'checks'>, world: AnyWorld, only: readonly NodeId[]): string[] {
+  const nodes = world.nodes.filter((n) => only.length === 0 || only.includes(n.id));
+  switch (show) {
+    case 'nodes':
+      return nodes.map((n) => showNode(world, n));
+    case 'log':
+      return showLog(world, nodes);
+    case 'disks':
+      return nodes.flatMap(showDisk);
+    case 'flights':
+      return orNone(
+        world
+          .flights()
+          .filter((f) => only.length === 0 || only.includes(f.from) || only.includes(f.to))
+          .map((f) => `${printMessage(f.message)} ${nameOf(f.from)} → ${nameOf(f.to)}, due ${printTime(f.endsAt)}`),
+      );
+    case 'clients':
+      return orNone(world.sessions.map(showSession));
+    case 'clocks':
+      return nodes.map(({ id, clock }) => `n${id} ${signed(clock.driftPpm)} ppm, ${signed(localTime(clock, world.now) - world.now)} us`);
+    case 'state':
+      return nodes.map((n) => showState(world, n));
+    default:
+      return assertNever(show);
+  }
+}
+
+const signed = (n: number): string => `${n > 0 ? '+' : ''}${n}`;
+const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : lines);
+
+function showNode(world: AnyWorld, n: AnyNode): string {
+  const read = readerOf(world);
+  const t = termsOf(world.config);
+  const { node } = n;
+  if (n.status === 'crashed') return `n${n.id} crashed`;
+  if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
+  const role =
+    node.role === 'follower'
+      ? `follower of ${node.leader === 0 ? 'nobody' : nameOf(node.leader)}`
+      : `${node.role} ${printBallot(read.ballot(node))}`;
+  const parts = [
+    role,
+    ...[read.membership(node)].filter((is) => is !== 'member'),
+    t`promised ${printBallot(read.promised(node))}`,
+    `commit ${node.commitIndex}`,
+    isWitnessIn(world.config, n.id) ? 'witness' : `applied ${node.appliedIndex}`,
+  ];
+  if (n.disk.durable < n.disk.rows.length) parts.push(`${n.disk.rows.length - n.disk.durable} unsynced`);
+  const checkpoint = read.checkpoint(node);
+  if (checkpoint !== null) parts.push(t`checkpoint ${checkpoint.index}`);
+  if (n.status === 'paused') parts.push('paused');
+  return `n${n.id} ${parts.join(', ')}`;
+}
+
+/** A row a slot: what is chosen in fact, then each node's cell. */
+function showLog(world: AnyWorld, nodes: readonly AnyNode[]): string[] {
+  const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
+  const rows = [[termsOf(world.config)('slot'), 'in fact', ...nodes.map((n) => nameOf(n.id))]];
+  for (let slot = 1; slot <= last; slot++) {
+    const fact = chosenInFact(world, slot);
+    const cut = nodes.some((n) => slot <= n.node.log.floor);
+    rows.push([
+      String(slot),
+      fact === null ? (cut ? 'folded' : '-') : printEntry(fact.entry),
+      ...nodes.map((n) => showCell(world, n, slot)),
+    ]);
+  }
+  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((r) => r[column]!.length)));
+  return rows.map((r) =>
+    r
+      .map((cell, column) => cell.padEnd(widths[column]!))
+      .join('  ')
+      .trimEnd(),
+  );
+}
+
+/** `x=4 1.n1` and the most that is so of it: written, voted (synced), chosen (known), applied; folded: under its checkpoint. */
+function showCell(world: AnyWorld, n: AnyNode, slot: number): string {
+  const read = readerOf(world);
+  const { log } = n.node;
+  if (n.status === 'crashed') return 'down';
+  if (slot <= log.floor) return 'folded';
+  const chosen = read.chosen(n.node, slot);
+  const vote = read.vote(n.node, slot);
+  if (chosen !== undefined)
+    return `${printEntry(chosen)} ${slot <= n.node.appliedIndex && !isWitnessIn(world.config, n.id) ? 'applied' : 'chosen'}`;
+  if (vote === undefined) return '-';
+  return `${printEntry(vote.entry)} ${printBallot(vote.ballot)} ${isSynced(read, n, slot) ? termsOf(world.config)('voted') : 'written'}`;
+}
+
+function isSynced(read: Reader<AnyProtocol>, n: AnyNode, slot: number): boolean {
+  for (let i = n.disk.durable; i < n.disk.rows.length; i++) {
+    const { record } = n.disk.rows.get(i)!;
+    if (read.voteIn(record)?.slot === slot) return false;
+  }
+  return true;
+}
+
+function showDisk(n: AnyNode): string[] {
+  const lines: string[] = [];
+  for (let i = 0; i < n.disk.rows.length; i++) {
+    const row = n.disk.rows.get(i)!;
+    const state = row.flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced');
+    lines.push(`n${n.id} #${row.lsn} ${printRecord(row.record)} (${state})`);
+  }
+  return lines.length === 0 ? [`n${n.id} empty`] : lines;
+}
+
+function showSession(s: AnyWorld['sessions'][number]): string {
+  const name = printSession(s.id);
+  const before = s.last === null ? '' : `, before that ${printOperation(s.last.operation)}: ${printResult(s.last.result)}`;
+  if (s.operation === null) return `${name} idle, ${s.acknowledged} answered${before}`;
+  const outcome = s.state === 'unknown' ? ', outcome unknown' : '';
+  return `${name} waits for ${printOperation(s.operation)} (#${s.sequence}) at ${nameOf(s.to)}, attempt ${s.attempt}${outcome}${before}`;
+}
+
+function showState(world: AnyWorld, n: AnyNode): string {
+  if (n.status === 'crashed' || n.status === 'damaged') return `n${n.id} ${n.status}`;
+  if (isWitnessIn(world.config, n.id)) return `n${n.id} is a witness: no state`;
+  const items = n.node.machine.contents().map(([key, value, version]) => `${key}=${value} v${version}`);
+  return `n${n.id} at ${n.node.appliedIndex}: ${items.length === 0 ? 'empty' : items.join(', ')}`;
+}

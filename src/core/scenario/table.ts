@@ -1,0 +1,235 @@
+// A run that begins with a table: what each acceptor has promised and voted for, as an exam or an incident report gives it. `holds` lines are read
+// here, and become disks. A table that no run of the protocol leads to is refused, with the reason.
+import { sameJson } from '../../base/json.ts';
+import { YOU, type NodeId, type Slot } from '../../base/units.ts';
+import { listNodes } from '../../base/words.ts';
+import { compareBallots, printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { printEntry, printOperation, sessionOf, type Entry, type Operation } from '../../protocols/common/entry.ts';
+import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
+import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import type { DiskRow } from '../sim/inputs.ts';
+import { isWitnessIn, quorumIn } from '../sim/quorums.ts';
+import { takeOperation, unfit, Words } from './words.ts';
+
+export interface HeldVote {
+  readonly slot: Slot;
+  readonly ballot: Ballot;
+  /** Null: a no-op. */
+  readonly operation: Operation | null;
+}
+
+/** What one acceptor holds. */
+export interface Held {
+  readonly node: NodeId;
+  /** Null: the highest ballot that it has voted in. */
+  readonly promised: Ballot | null;
+  readonly votes: readonly HeldVote[];
+}
+
+const WANTED = 'promised 3.n1, or voted 1 3.n1 x=4';
+
+/** Reads `n1 promised 3.n1, voted 1 3.n1 x=4`, to the end of the line. */
+export function takeHeld(words: Words): Held {
+  const node = words.node();
+  let promised: Ballot | null = null;
+  const votes: HeldVote[] = [];
+  const parts = words.rest().split(/,(?:\s+|$)/);
+  for (const part of parts) {
+    const own = new Words(part);
+    const word = own.take(WANTED);
+    if (word === 'promised' && promised === null) promised = takePaxosBallot(own);
+    else if (word === 'voted')
+      votes.push({ slot: own.slot(), ballot: takePaxosBallot(own), operation: own.takeIf('no-op') ? null : takeOperation(own) });
+    else unfit(word, promised === null ? WANTED : 'one promise, then votes: voted 1 3.n1 x=4');
+    own.end();
+  }
+  const twice = votes.find((v, i) => votes.findIndex((w) => w.slot === v.slot) !== i);
+  if (twice !== undefined) unfit(`two votes in slot ${twice.slot}`, 'the latest one in each slot');
+  return { node, promised, votes };
+}
+
+const takePaxosBallot = (words: Words): Ballot =>
+  words.peek()?.startsWith('t') === true ? unfit(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
+
+export function printHeld({ node, promised, votes }: Held): string {
+  const voted = votes.map(
+    ({ slot, ballot, operation }) => `voted ${slot} ${printBallot(ballot)} ${operation === null ? 'no-op' : printOperation(operation)}`,
+  );
+  return `holds n${node} ${[...(promised === null ? [] : [`promised ${printBallot(promised)}`]), ...voted].join(', ')}`;
+}
+
+/** The disks that are such a table. Requires a possible one. */
+export function disksOf(table: readonly Held[], nodes: number): readonly (readonly DiskRow[])[] {
+  const operations = [
+    ...new Set(table.flatMap((h) => h.votes.flatMap((v) => (v.operation === null ? [] : [printOperation(v.operation)])))),
+  ];
+  const entryOf = (operation: Operation | null): Entry =>
+    operation === null
+      ? { type: 'noop' }
+      : {
+          type: 'commands',
+          commands: [{ session: sessionOf(YOU, operations.indexOf(printOperation(operation))), sequence: 1, operation }],
+        };
+  return Array.from({ length: nodes }, (_, i) => {
+    const held = table.find((h) => h.node === i + 1);
+    const votes = [...(held?.votes ?? [])].sort((a, b) => compareBallots(a.ballot, b.ballot) || a.slot - b.slot);
+    const promise = held === undefined ? null : promiseOf(held);
+    const records: DiskRecord[] = [
+      { type: 'identity', node: i + 1, incarnation: 0 },
+      ...votes.map(({ slot, ballot, operation }) => ({ type: 'vote' as const, ballot, slot, entry: entryOf(operation), commitIndex: 0 })),
+    ];
+    const last = votes.at(-1)?.ballot;
+    if (promise !== null && (last === undefined || !sameBallot(last, promise)))
+      records.push({ type: 'promise', ballot: promise, commitIndex: 0 });
+    return records.map((record, n) => ({ lsn: n + 1, record }));
+  });
+}
+
+/** The other way round; null where they hold more than a table says. */
+export function tableOf(disks: readonly (readonly DiskRow[])[]): readonly Held[] | null {
+  const table = disks.flatMap((rows, i): Held[] => {
+    const votes: HeldVote[] = [];
+    let promised: Ballot | null = null;
+    for (const { record } of rows) {
+      if (record.type !== 'promise' && record.type !== 'vote') continue;
+      promised = record.ballot;
+      if (record.type !== 'vote') continue;
+      const { slot, ballot, entry } = record;
+      votes.push({ slot, ballot, operation: entry.type === 'commands' ? entry.commands[0]!.operation : null });
+    }
+    return promised === null ? [] : [{ node: i + 1, promised, votes }];
+  });
+  return sameJson(disksOf(table, disks.length), disks) ? table : null;
+}
+
+/** What it has promised: a vote is a promise too (A3). */
+function promiseOf({ promised, votes }: Held): Ballot | null {
+  return votes.reduce<Ballot | null>((high, v) => (high === null || compareBallots(v.ballot, high) > 0 ? v.ballot : high), promised);
+}
+
+/** Why no run of the protocol leads to such a table; null: one may. */
+export function whyImpossible(table: readonly Held[], nodes: number, config: Config = DEFAULT_CONFIG): string | null {
+  for (const { node, promised, votes } of table) {
+    const above = votes.find((v) => promised !== null && compareBallots(v.ballot, promised) > 0);
+    if (above !== undefined)
+      return `n${node} has voted in ${printBallot(above.ballot)}, and a vote is a promise (A3); so it cannot have promised only ${printBallot(promised!)}`;
+  }
+  const ballots = table.flatMap((h) => [...(h.promised === null ? [] : [h.promised]), ...h.votes.map((v) => v.ballot)]);
+  const stranger = ballots.find((b) => b.node > nodes);
+  if (stranger !== undefined) return `${printBallot(stranger)} is a ballot of n${stranger.node}, and the cluster has ${nodes} nodes`;
+  const ofWitness = ballots.find((b) => isWitnessIn(config, b.node));
+  if (ofWitness !== undefined) return `${printBallot(ofWitness)} is a ballot of a witness, and a witness starts no election (W1)`;
+  const promises = Array.from({ length: nodes }, (_, i) => {
+    const held = table.find((h) => h.node === i + 1);
+    return held === undefined ? null : promiseOf(held);
+  });
+  const slots = [...new Set(table.flatMap((h) => h.votes.map((v) => v.slot)))].sort((a, b) => a - b);
+  for (const slot of slots) {
+    const why = new SlotTable(table, slot, promises, quorumIn(config, 'phase1', nodes)).whyImpossible();
+    if (why !== null) return why;
+  }
+  return null;
+}
+
+interface Vote {
+  readonly ballot: Ballot;
+  readonly value: string;
+}
+
+/** One slot: what each node voted for last, by node − 1. */
+class SlotTable {
+  private readonly slot: Slot;
+  private readonly votes: readonly (Vote | null)[];
+  private readonly promises: readonly (Ballot | null)[];
+  private readonly quorums: readonly (readonly number[])[];
+
+  constructor(table: readonly Held[], slot: Slot, promises: readonly (Ballot | null)[], quorum: number) {
+    this.slot = slot;
+    this.promises = promises;
+    this.votes = promises.map((_, i) => {
+      const vote = table.find((h) => h.node === i + 1)?.votes.find((v) => v.slot === slot);
+      return vote === undefined
+        ? null
+        : { ballot: vote.ballot, value: vote.operation === null ? printEntry({ type: 'noop' }) : printOperation(vote.operation) };
+    });
+    this.quorums = quorumsOf(promises.length, quorum);
+  }
+
+  whyImpossible(): string | null {
+    const held = this.votes.filter((v) => v !== null);
+    for (const { ballot, value } of held) {
+      const name = printBallot(ballot);
+      const other = held.find((v) => sameBallot(v.ballot, ballot) && v.value !== value);
+      if (other !== undefined)
+        return `in slot ${this.slot} ballot ${name} has ${value} and ${other.value}, and a ballot has one entry in a slot (L5)`;
+      const owner = this.promises[ballot.node - 1] ?? null;
+      if (owner === null || compareBallots(owner, ballot) < 0)
+        return `there are votes in ${name}, and n${ballot.node} has not promised its own ballot (D1)`;
+      const promised = this.promisedTo(ballot);
+      const needed = this.quorums[0]!.length;
+      const quorum = needed === (this.promises.length >> 1) + 1 ? 'majority' : `Phase 1 quorum of ${needed}`;
+      if (promised.length < needed)
+        return `there are votes in ${name}, and only ${listNodes(promised.map((i) => i + 1))} ${promised.length === 1 ? 'has' : 'have'} promised it: no ${quorum} (L1)`;
+      if (!this.canPropose(ballot, value))
+        return `in slot ${this.slot}, whoever promised ${name} reported another vote than one for ${value}: it could not be proposed there (L3)`;
+    }
+    return null;
+  }
+
+  private promisedTo(ballot: Ballot): number[] {
+    return this.promises.flatMap((p, i) => (p !== null && compareBallots(p, ballot) >= 0 ? [i] : []));
+  }
+
+  // L3. A node that has voted later may have reported a vote that is gone now: one in a ballot between, in which the value could be proposed too.
+  private canPropose(ballot: Ballot, value: string): boolean {
+    const promised = this.promisedTo(ballot);
+    return this.quorums.some((quorum) => {
+      if (!quorum.every((i) => promised.includes(i))) return false;
+      const reported = quorum.flatMap((i) => (this.isBefore(i, ballot) ? [this.votes[i]!] : []));
+      const highest = reported.reduce<Vote | null>(
+        (high, v) => (high === null || compareBallots(v.ballot, high.ballot) > 0 ? v : high),
+        null,
+      );
+      if (highest === null || highest.value === value) return true;
+      const overwritten = quorum.some((i) => this.votes[i] !== null && !this.isBefore(i, ballot));
+      return overwritten && this.between(highest.ballot, ballot).some((b) => this.mayHave(b, value) && this.canPropose(b, value));
+    });
+  }
+
+  private isBefore(i: number, ballot: Ballot): boolean {
+    const vote = this.votes[i];
+    return vote !== null && vote !== undefined && compareBallots(vote.ballot, ballot) < 0;
+  }
+
+  private mayHave(ballot: Ballot, value: string): boolean {
+    return this.votes.every((v) => v === null || !sameBallot(v.ballot, ballot) || v.value === value);
+  }
+
+  // Of the ballots of one node with nothing in the table between them, one stands for all.
+  private between(low: Ballot, high: Ballot): readonly Ballot[] {
+    const found: Ballot[] = [];
+    const rounds = new Set([
+      low.round,
+      low.round + 1,
+      high.round,
+      ...this.votes.flatMap((v) => (v === null ? [] : [v.ballot.round, v.ballot.round + 1])),
+    ]);
+    for (const round of rounds)
+      for (let node = 1; node <= this.promises.length; node++) {
+        const ballot = { round, node };
+        if (compareBallots(ballot, low) > 0 && compareBallots(ballot, high) < 0) found.push(ballot);
+      }
+    return found;
+  }
+}
+
+/** Every quorum of this size among so many nodes, by node − 1. */
+function quorumsOf(nodes: number, size: number): readonly (readonly number[])[] {
+  const found: number[][] = [];
+  const add = (from: number, chosen: readonly number[]): void => {
+    if (chosen.length === size) return void found.push([...chosen]);
+    for (let i = from; i < nodes; i++) add(i + 1, [...chosen, i]);
+  };
+  add(0, []);
+  return found;
+}

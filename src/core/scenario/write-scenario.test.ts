@@ -1,0 +1,43 @@
+// What the search finds, made smaller and written as a scenario, gives the same violation when the text is run; and the text is one to read.
+import { describe, expect, it } from 'vitest';
+import { SWITCH_NAMES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_SEEDS } from '../search/known-seeds-testing.ts';
+import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
+import { shrink, type Found } from '../search/shrink.ts';
+import { openScenario } from './open-scenario.ts';
+import { toScenario } from './write-scenario.ts';
+
+const SHRINK_ATTEMPTS = 120;
+
+function violatingRun(name: SwitchName, seed: number): Found {
+  const { header, journal, violation } = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] });
+  expect(violation).not.toBeNull();
+  return { header, journal, violation: violation! };
+}
+
+describe('a found run as a scenario', () => {
+  for (const name of SWITCH_NAMES)
+    for (const [i, seed] of PAXOS_SEEDS[name].any.entries())
+      it(`${name}, seed ${seed}: the text gives the same violation`, { tags: [i === 0 ? 'slow' : 'soak'] }, () => {
+        const small = shrink(violatingRun(name, seed), SHRINK_ATTEMPTS);
+        const written = toScenario(small);
+        if (!written.ok) throw new Error(written.error);
+        expect(written.value).toMatch(/^engine \d+$/m);
+        const opened = openScenario(written.value);
+        if (!opened.ok) throw new Error(opened.error);
+        const { invariant, slot, nodes } = opened.value.violation!;
+        expect({ invariant, slot, nodes }).toEqual({
+          invariant: small.violation.invariant,
+          slot: small.violation.slot,
+          nodes: small.violation.nodes,
+        });
+        expect(opened.value.about).toBe(small.violation.says);
+        expect(written.value).toContain(`break=${name}`);
+      });
+
+  it('is refused, with a sentence, where the run began with disks of an earlier one', () => {
+    const found = violatingRun('own-value', PAXOS_SEEDS['own-value'].any[0]);
+    const written = toScenario({ ...found, header: { ...found.header, disks: [[], [], []] } });
+    expect(written).toMatchObject({ ok: false, error: expect.stringMatching(/disks of an earlier run.*empty disks/) });
+  });
+});

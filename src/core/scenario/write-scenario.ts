@@ -1,0 +1,81 @@
+// A found run as a scenario that a person can read, and that gives the same violation when it is run: the cluster with what differs from the
+// defaults, and what was done. What the language cannot express is refused with a sentence.
+import { refuse, type Result } from '../../base/result.ts';
+import { makeChecks } from '../checks/any-checks.ts';
+import type { Violation } from '../sim/events.ts';
+import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { withEngine } from './engine-line.ts';
+import { openScenario } from './open-scenario.ts';
+import { printHeader } from './print-directive.ts';
+import { Retelling } from './retelling.ts';
+import { attempt } from './words.ts';
+
+/** A run that ends in a violation. */
+export interface FoundRun {
+  readonly header: RunHeader;
+  readonly journal: readonly JournalEntry[];
+  readonly violation: Violation;
+}
+
+/** Its text; run and compared before it is given out. */
+export function toScenario(found: FoundRun, title = `${found.violation.invariant} is violated`): Result<string> {
+  const written = attempt('The run', () => withEngine(write(found, title)));
+  if (!written.ok) return written;
+  const opened = openScenario(written.value);
+  if (!opened.ok) return opened;
+  const { violation } = opened.value;
+  // Judged over all that the clients saw, it stops no run: the scenario shows the run, and says so.
+  if (violation === null && isWhole(found)) return written;
+  if (violation === null || !isSame(violation, found.violation))
+    return refuse('The run, written as a scenario, does not end in the same violation.');
+  return written;
+}
+
+/** What a run that a search found is called, when it has been made smaller. */
+export function foundTitle({ header, violation }: FoundRun, seed: number): string {
+  const { switches } = header.config;
+  const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
+  return `${violation.invariant} is violated${where}: seed ${seed}, made smaller`;
+}
+
+const isSame = (a: Violation, b: Violation): boolean =>
+  a.invariant === b.invariant && a.slot === b.slot && a.nodes.join() === b.nodes.join();
+const isWhole = (found: FoundRun): boolean => found.violation.invariant === 'I10';
+
+function write(found: FoundRun, title: string): string {
+  const { header, violation } = found;
+  const begins = printHeader(header);
+  const { lines, stopped } = retell(found);
+  const last = stopped
+    ? ['run until violation', `expect violation ${violation.invariant}`]
+    : ['# No check stops this run: what the clients saw, taken together, is what no order explains.'];
+  return [
+    `title ${title}`,
+    `about ${violation.says}`,
+    '',
+    `# ${violation.facts[0]}`,
+    `# ${violation.facts[1]}`,
+    ...begins,
+    '',
+    ...lines,
+    ...last,
+    '',
+  ].join('\n');
+}
+
+/** What is done in the run up to its violation, and whether a check stops it there. */
+function retell({ header, journal, violation }: FoundRun): { readonly lines: readonly string[]; readonly stopped: boolean } {
+  const found: { first: Violation | null } = { first: null };
+  const run = new Retelling(header, (record, world) => {
+    found.first ??= checks.observe(record, world);
+  });
+  const { world } = run;
+  const checks = makeChecks(world);
+  for (const entry of journal) {
+    while (world.events < entry.event && found.first === null) run.step();
+    if (found.first !== null) break;
+    run.input(entry);
+  }
+  while (found.first === null && world.events <= violation.event && world.nextAt() !== null) run.step();
+  return found.first === null ? { lines: run.take(), stopped: false } : { lines: run.takeInputs(), stopped: true };
+}

@@ -1,0 +1,47 @@
+// Seeds in which the random search finds a violation when one rule is switched off. Tests replay these seeds instead of searching for them.
+// After a change to the engine or the search, `npm run fuzz -- --switch NAME --all` lists replacements.
+import type { SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import type { RaftSwitch } from '../../protocols/raft/algorithm/settings.ts';
+
+export interface KnownSeeds {
+  /** Two seeds that violate some invariant. */
+  readonly any: readonly [number, number];
+  /** For each invariant that must catch the switch, a seed in which it does so while the other invariants are ignored. */
+  readonly byInvariant: Readonly<Record<string, number>>;
+}
+
+export const PAXOS_SEEDS: Readonly<Record<SwitchName, KnownSeeds>> = {
+  'promise-before-sync': { any: [5, 12], byInvariant: { I3: 5, I4: 15 } },
+  'vote-before-sync': { any: [1, 4], byInvariant: { I3: 4, I4: 1, I1: 8, I9: 8 } },
+  'own-value': { any: [1, 4], byInvariant: { I5: 1, I1: 1 } },
+  'skip-phase-1': { any: [1, 4], byInvariant: { I5: 1, I1: 1 } },
+  'small-quorum': { any: [1, 4], byInvariant: { I6: 1, I1: 5 } },
+  'reuse-ballot': { any: [19, 20], byInvariant: { I2: 19 } },
+  'ignore-promise': { any: [1, 4], byInvariant: { I3: 1 } },
+  'reply-early': { any: [1, 2], byInvariant: { I9: 1 } },
+  'checkpoint-past-chosen': { any: [1, 2], byInvariant: { I12: 1, I7: 263 } },
+  'truncate-early': { any: [1, 2], byInvariant: { I4: 28, I12: 1 } },
+  'forget-sessions': { any: [1, 3], byInvariant: { I8: 1 } },
+  'no-drift-bound': { any: [30, 42], byInvariant: { I11: 30 } },
+  'lease-below-gap': { any: [492, 642], byInvariant: { I10: 492 } },
+  'forget-lease-holders': { any: [12, 160], byInvariant: { I10: 12 } },
+  'follow-old-leader': { any: [203, 290], byInvariant: { I11: 203 } },
+  'read-without-quorum': { any: [147, 261], byInvariant: { I10: 147 } },
+  'two-memberships': { any: [60, 63], byInvariant: { I13: 60, I1: 4640 } },
+  'apply-past-gap': { any: [1, 2], byInvariant: { I6: 1, I7: 1 } },
+  'no-dedup': { any: [1, 2], byInvariant: { I8: 1 } },
+  amnesia: { any: [9, 17], byInvariant: { I3: 158, I4: 9 } },
+  'believe-commit-index': { any: [40, 62], byInvariant: { I6: 40, I7: 40 } },
+};
+
+export const RAFT_SEEDS: Readonly<Record<RaftSwitch, number>> = {
+  'vote-twice': 2,
+  'any-log': 1,
+  'no-consistency-check': 1,
+  'commit-earlier-terms': 1,
+  'read-without-quorum': 59,
+  'no-joint-consensus': 1,
+  'overlapping-changes': 1,
+  'change-before-commit': 1,
+  'lease-after-transfer': 1,
+};

@@ -1,0 +1,26 @@
+// Measured round trips between eight cloud regions. Runs follow from these figures: other figures need a new engine version (docs/reference/trace-format.md).
+import { ms, type Micros } from '../../base/units.ts';
+
+export const CLOUD_SOURCE = 'Microsoft, “Azure network round-trip latency statistics”, medians of the 30 days to 2 July 2026';
+
+/** In ms, as published: from the region of the row to each region, in the order of the rows. */
+const PUBLISHED = {
+  'west-us': [0, 74, 174, 153, 227, 174, 110, 145],
+  'east-us': [73, 0, 121, 85, 205, 235, 172, 199],
+  'brazil-south': [172, 120, 0, 187, 307, 338, 265, 297],
+  'west-europe': [152, 87, 191, 0, 142, 174, 238, 270],
+  'central-india': [223, 202, 306, 138, 0, 59, 127, 151],
+  'southeast-asia': [172, 237, 338, 171, 60, 0, 74, 96],
+  'japan-east': [108, 171, 264, 232, 124, 72, 0, 103],
+  'australia-east': [147, 203, 298, 265, 154, 96, 105, 0],
+} as const;
+
+export type CloudRegion = keyof typeof PUBLISHED;
+export const CLOUD_REGIONS = Object.keys(PUBLISHED) as readonly CloudRegion[];
+export const isCloudRegion = (name: string): name is CloudRegion => Object.hasOwn(PUBLISHED, name);
+
+/** The mean of the two directions; null unless they are two different cloud regions. */
+export function cloudRoundTrip(a: string, b: string): Micros | null {
+  if (a === b || !isCloudRegion(a) || !isCloudRegion(b)) return null;
+  return ms((PUBLISHED[a][CLOUD_REGIONS.indexOf(b)]! + PUBLISHED[b][CLOUD_REGIONS.indexOf(a)]!) / 2);
+}

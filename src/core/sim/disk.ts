@@ -1,0 +1,250 @@
+// A simulated disk: a write enters the cache at once; one sync at a time makes durable all that was written before it began; a crash keeps
+// the synced rows, and of the rest a seeded prefix whose last row may be torn. Messages that wait for a sync are held here.
+import { Chunked } from '../../base/chunked.ts';
+import { below, between, chance, type Stream } from '../../base/prng.ts';
+import type { EventNumber, Lsn, Micros, Slot } from '../../base/units.ts';
+import { nthOfSession } from '../../protocols/common/entry.ts';
+import { CACHE_MICROS, type Config } from './config.ts';
+import type { DiskRow } from './inputs.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
+import type { AnyProtocol, Outgoing, Protocol } from './protocol.ts';
+import { timeOfBytes } from './sizes.ts';
+
+/** A sync under way. */
+export interface Sync {
+  /** It makes the first `covers` rows durable, the last of which is `upTo`. */
+  readonly covers: number;
+  readonly upTo: Lsn;
+  readonly began: Micros;
+  readonly dueAt: Micros;
+  /** The event at which it began. */
+  readonly cause: EventNumber;
+}
+
+/** Messages that leave when `afterRows` rows are durable. */
+export interface Held<P extends AnyProtocol> {
+  readonly afterRows: number;
+  readonly sends: readonly Outgoing<P>[];
+}
+
+/** Mutable, with one owner; copy with `cloneDisk`. */
+export interface Disk<P extends AnyProtocol = MultiPaxos> {
+  /** All rows, the durable ones first. A row's place is not its lsn. */
+  readonly rows: Chunked<DiskRow<P>>;
+  durable: number;
+  nextLsn: Lsn;
+  sync: Sync | null;
+  held: Held<P>[];
+  /** A row or a held message waits that is not lazy: a sync is wanted. */
+  wanted: boolean;
+  /** When a group's time is over, while a group is being collected. */
+  groupDueAt: Micros | null;
+  /** Rows that the last crash took, until the node is back. */
+  lost: number;
+  /** Nothing more can be written. */
+  full: boolean;
+  /** What the battery kept is gone at the next crash. */
+  batteryFailed: boolean;
+  /** By how much the next sync is held up. */
+  stall: Micros;
+}
+
+type AnyDisk = Disk<AnyProtocol>;
+
+export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): Disk<P> {
+  const disk: Disk<P> = {
+    rows: new Chunked(),
+    durable: rows.length,
+    nextLsn: 1,
+    sync: null,
+    held: [],
+    wanted: false,
+    groupDueAt: null,
+    lost: 0,
+    full: false,
+    batteryFailed: false,
+    stall: 0,
+  };
+  for (const row of rows) {
+    disk.rows.push(row);
+    disk.nextLsn = row.lsn + 1;
+  }
+  return disk;
+}
+
+export const cloneDisk = <P extends AnyProtocol>(d: Disk<P>): Disk<P> => ({ ...d, rows: d.rows.clone(), held: d.held.slice() });
+
+/** Puts a record into the write cache. */
+export function writeRow<P extends AnyProtocol>(disk: Disk<P>, record: P['record'], lazy: boolean): DiskRow<P> {
+  const row: DiskRow<P> = { lsn: disk.nextLsn++, record };
+  disk.rows.push(row);
+  if (!lazy) disk.wanted = true;
+  return row;
+}
+
+/** Holds the messages until everything written so far is durable. */
+export function hold<P extends AnyProtocol>(disk: Disk<P>, sends: readonly Outgoing<P>[]): void {
+  disk.held.push({ afterRows: disk.rows.length, sends });
+  disk.wanted = true;
+}
+
+/** Whether a sync may begin now: 'now', after the group's time ('later'), or not at all. */
+export function syncReadiness(disk: AnyDisk, config: Config): 'now' | 'later' | 'no' {
+  if (disk.sync !== null || !disk.wanted || disk.durable === disk.rows.length) return 'no';
+  if (config.syncPolicy === 'each') return 'now';
+  if (config.syncPolicy === 'background') return 'later';
+  const full = disk.rows.length - disk.durable >= config.groupSize;
+  return config.groupSize <= 1 || full || config.groupMicros === 0 ? 'now' : 'later';
+}
+
+const coveredBy = (disk: AnyDisk, config: Config): number => (config.syncPolicy === 'each' ? disk.durable + 1 : disk.rows.length);
+
+/** Begins a sync of all that is written, or of one record (policy each). Its latency is at least 1 µs (T3). */
+export function beginSync(disk: AnyDisk, config: Config, now: Micros, latency: Micros, cause: EventNumber): Sync {
+  const covers = coveredBy(disk, config);
+  const sync: Sync = { covers, upTo: disk.rows.get(covers - 1)!.lsn, began: now, dueAt: now + Math.max(1, latency + disk.stall), cause };
+  disk.stall = 0;
+  disk.sync = sync;
+  disk.groupDueAt = null;
+  disk.wanted = covers < disk.rows.length;
+  return sync;
+}
+
+/** The sync is complete: returns what it releases. */
+export function endSync<P extends AnyProtocol>(disk: Disk<P>): { readonly rows: number; readonly released: readonly Outgoing<P>[] } {
+  const { covers } = disk.sync!;
+  const rows = covers - disk.durable;
+  disk.durable = covers;
+  disk.sync = null;
+  let n = 0;
+  const released: Outgoing<P>[] = [];
+  while (n < disk.held.length && disk.held[n]!.afterRows <= covers) released.push(...disk.held[n++]!.sends);
+  if (n > 0) disk.held.splice(0, n);
+  if (disk.held.length > 0) disk.wanted = true;
+  return { rows, released };
+}
+
+/** How long the next sync takes: the node's latency, more or less by the jitter, and the time that its bytes take. */
+export function drawSyncLatency(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: Config, node: number, stream: Stream): Micros {
+  const base = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
+  const spread = Math.floor((base * config.syncJitterPercent) / 100);
+  const latency = between(stream, base - spread, base + spread);
+  if (config.battery) return CACHE_MICROS;
+  return latency + Math.floor(timeOfBytes(bytesOf(rules, disk, disk.durable, coveredBy(disk, config)), config.diskKibPerSecond));
+}
+
+/** How long a node needs to read its whole disk and to replay what stands there. */
+export function recoveryMicros(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: Config): Micros {
+  const rows = disk.rows.length;
+  return Math.floor(timeOfBytes(bytesOf(rules, disk, 0, rows), config.diskKibPerSecond)) + rows * config.replayMicros;
+}
+
+function bytesOf(rules: Protocol<AnyProtocol>, disk: AnyDisk, from: number, to: number): number {
+  let bytes = 0;
+  for (let i = from; i < to; i++) bytes += rules.recordBytes(disk.rows.get(i)!.record);
+  return bytes;
+}
+
+/** One torn row in this many crashes that lose something. */
+const TORN_PPM = 400_000;
+
+/** What a cache whose battery has failed may have kept to itself, in rows. */
+const CACHE_ROWS = 64;
+
+/** A crash: what is gone, and whether the last row left is torn. `kept`: how many of the unsynced rows are left (0: a power failure); null: chance has it. */
+export function crashDisk(
+  disk: AnyDisk,
+  config: Config,
+  stream: Stream,
+  kept: number | null,
+): { readonly lost: readonly Lsn[]; readonly torn: boolean } {
+  // What the battery kept, and the disk behind it had not.
+  if (config.battery && disk.batteryFailed && disk.durable > 1) disk.durable -= below(stream, Math.min(CACHE_ROWS, disk.durable - 1) + 1);
+  const unsynced = disk.rows.length - disk.durable;
+  const keep = kept === null ? below(stream, unsynced + 1) : Math.min(kept, unsynced);
+  // D7: the disk writes a record before its mark, so a torn record has none.
+  const torn = kept === null && keep < unsynced && chance(stream, TORN_PPM);
+  const lost: Lsn[] = [];
+  for (let i = disk.durable + keep; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
+  const tornRow = torn ? disk.rows.get(disk.durable + keep)! : undefined;
+  disk.rows.truncate(disk.durable + keep);
+  if (tornRow) disk.rows.push({ ...tornRow, flaw: 'torn' });
+  Object.assign(disk, { durable: disk.rows.length, sync: null, held: [], wanted: false, groupDueAt: null, lost: lost.length, stall: 0 });
+  return { lost, torn };
+}
+
+/** The node stops of itself: what was not synced, and what waited for it, is gone. Returns the lsns. */
+export function dropUnsynced(disk: AnyDisk): Lsn[] {
+  const lost: Lsn[] = [];
+  for (let i = disk.durable; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
+  disk.rows.truncate(disk.durable);
+  Object.assign(disk, { sync: null, held: [], wanted: false, groupDueAt: null, lost: lost.length, stall: 0 });
+  return lost;
+}
+
+/**
+ * D6: removes the durable rows before the checkpoint's own that it covers: votes and learned entries up to `index`, older promises and
+ * checkpoints (it carries the promise). Returns their lsns.
+ */
+export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot): Lsn[] {
+  const at = checkpointRow(rules, disk, index, disk.durable) ?? checkpointRow(rules, disk, index, disk.rows.length) ?? -1;
+  const gone: Lsn[] = [];
+  const kept: DiskRow<AnyProtocol>[] = [];
+  for (let i = 0; i < disk.rows.length; i++) {
+    const row = disk.rows.get(i)!;
+    if (i < disk.durable && i < at && rules.isCovered(row.record, index)) gone.push(row.lsn);
+    else kept.push(row);
+  }
+  disk.rows.truncate(0);
+  for (const row of kept) disk.rows.push(row);
+  disk.durable -= gone.length;
+  if (disk.sync !== null) disk.sync = { ...disk.sync, covers: disk.sync.covers - gone.length };
+  disk.held = disk.held.map((h) => ({ ...h, afterRows: h.afterRows - gone.length }));
+  return gone;
+}
+
+// The last of the first `rows` rows that holds a checkpoint of the index or a later one.
+function checkpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot, rows: number): number | null {
+  for (let i = rows - 1; i >= 0; i--) {
+    const covers = rules.checkpointIn(disk.rows.get(i)!.record);
+    if (covers > 0 && covers >= index) return i;
+  }
+  return null;
+}
+
+/** D7: an invalid last record without its mark was never synced: it ends the log. Returns the lsns cut off. */
+export function cutTornTail(disk: AnyDisk): Lsn[] {
+  const cut: Lsn[] = [];
+  while (disk.rows.length > 0 && disk.rows.get(disk.rows.length - 1)!.flaw === 'torn') {
+    cut.push(disk.rows.get(disk.rows.length - 1)!.lsn);
+    disk.rows.truncate(disk.rows.length - 1);
+  }
+  disk.durable = disk.rows.length;
+  return cut;
+}
+
+/** D7: why the log cannot be trusted, in words; null where it can. What a crash tore is cut off before. */
+export function damageOf(disk: AnyDisk): string | null {
+  for (let i = 0; i < disk.rows.length; i++) {
+    const row = disk.rows.get(i)!;
+    if (row.flaw === undefined) continue;
+    const last = i === disk.rows.length - 1;
+    return last
+      ? `record ${row.lsn}, the last of its log, is damaged and may have been synced`
+      : `record ${row.lsn} of its log is damaged, before records that are whole`;
+  }
+  return null;
+}
+
+/** The records, in order. */
+export function* recordsOf<P extends AnyProtocol>(disk: Disk<P>): Generator<P['record']> {
+  for (let i = 0; i < disk.rows.length; i++) yield disk.rows.get(i)!.record;
+}
+
+/** How many sessions any one client has opened, by the commands and the checkpoints on these disks. */
+export function sessionsUsed(rules: Protocol<AnyProtocol>, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
+  let used = 0;
+  for (const rows of disks)
+    for (const { record } of rows) for (const session of rules.sessionsIn(record)) used = Math.max(used, nthOfSession(session) + 1);
+  return used;
+}

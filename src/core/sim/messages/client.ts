@@ -1,0 +1,89 @@
+// The rows of the clients' messages in the table of message types: they are the same in every protocol.
+import { nameOf } from '../../../base/units.ts';
+import { plural } from '../../../base/words.ts';
+import { commandName, printOperation, printSession, type OperationResult } from '../../../protocols/common/entry.ts';
+import type { Redirect, Reply, Request, ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import { chosenWords, type MessageTable } from './spec.ts';
+
+export type ClientMessage = Request | Reply | Redirect;
+
+export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
+  Request: {
+    kind: 'client',
+    answers: false,
+    label: (m) => printOperation(m.operation),
+    name: (m) => `Request (${commandName(m.session, m.sequence)})`,
+    line: (m) => `Request ${printSession(m.session)}#${m.sequence} ${printOperation(m.operation)}${modeOf(m.mode)}`,
+    fields: (m) => [
+      ['Session', printSession(m.session)],
+      ['Request', `number ${m.sequence}`],
+      ['Operation', printOperation(m.operation)],
+      ...(m.operation.op === 'get' ? ([['Read', READ_MODES[m.mode]]] as const) : []),
+    ],
+  },
+  Reply: {
+    kind: 'client',
+    answers: true,
+    label: (m) => replyText(m.result),
+    name: (m) => `answer to ${commandName(m.session, m.sequence)}`,
+    line: (m) =>
+      `Reply ${printSession(m.session)}#${m.sequence} ${printResult(m.result)}${modeOf(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
+    fields: (m) => [
+      ['Session', printSession(m.session)],
+      ['Request', `number ${m.sequence}`],
+      ['Result', resultWords(m.result)],
+      ['Applied up to', chosenWords(m.appliedIndex)],
+      ...(m.mode === 'log'
+        ? []
+        : ([
+            ['Read', READ_MODES[m.mode]],
+            ['Behind', behindWords(m.behind)],
+          ] as const)),
+    ],
+  },
+  Redirect: {
+    kind: 'client',
+    answers: true,
+    label: (m) => (m.leader === 0 ? 'No leader known' : `Ask n${m.leader}`),
+    name: (m) => `Redirect (${commandName(m.session, m.sequence)})`,
+    line: (m) => `Redirect ${printSession(m.session)}#${m.sequence} to ${m.leader === 0 ? 'nobody' : nameOf(m.leader)}`,
+    fields: (m) => [
+      ['Session', printSession(m.session)],
+      ['Request', `number ${m.sequence}`],
+      ['Leader', m.leader === 0 ? 'the node knows none' : `n${m.leader}, as the node believes`],
+    ],
+  },
+};
+
+const READ_MODES: Readonly<Record<ReadMode, string>> = {
+  log: 'through the log',
+  quorum: 'by the leader, after it has asked a quorum',
+  'leader-lease': 'by the leader, under its lease',
+  'follower-lease': 'by a follower, under a lease',
+  stale: 'at once, perhaps stale',
+};
+
+const behindWords = (slots: number): string => (slots === 0 ? 'nothing that it has heard of' : plural(slots, 'slot'));
+
+const modeOf = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode})`);
+
+// Version 0 is that of a key without a value; only a delete that was done answers with it as well.
+function replyText({ value, version, ok }: OperationResult): string {
+  if (value !== undefined) return `= ${value}`;
+  if (version === 0 && ok !== true) return 'Absent';
+  return ok === false ? 'Refused' : 'Done';
+}
+
+/** Without the operation at hand. */
+export function resultWords(r: OperationResult): string {
+  if (r.ok === false) return r.version === 0 ? 'refused: the key is absent' : `refused: the key is at version ${r.version}`;
+  if (r.value !== undefined) return `${r.value}, version ${r.version}`;
+  return r.version === 0 ? 'the key is absent' : `done, version ${r.version}`;
+}
+
+/** `v2`, `4 v2`, `refused, v2`, `absent`. */
+export function printResult(r: OperationResult): string {
+  const version = r.version === 0 ? 'absent' : `v${r.version}`;
+  if (r.value !== undefined) return `${r.value} ${version}`;
+  return r.ok === false ? `no effect, ${version}` : version;
+}

@@ -1,0 +1,40 @@
+// The one table of message types, of all protocols: whatever counts, names, matches or draws a message asks here.
+import type { Slot } from '../../../base/units.ts';
+import { termBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import type { Entry } from '../../../protocols/common/entry.ts';
+import type { ProtocolName } from '../config.ts';
+import type { AnyMessage } from '../events.ts';
+import { CLIENT_MESSAGES } from './client.ts';
+import { PAXOS_MESSAGES } from '../../../protocols/paxos/simulation/messages.ts';
+import { RAFT_MESSAGES } from '../../../protocols/raft/simulation/messages.ts';
+import type { MessageKind, MessageSpec } from './spec.ts';
+
+export type AnyMessageType = AnyMessage['type'];
+
+const TABLE: Readonly<Record<AnyMessageType, MessageSpec<AnyMessage>>> = { ...PAXOS_MESSAGES, ...RAFT_MESSAGES, ...CLIENT_MESSAGES };
+
+export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
+
+export const specOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type];
+
+/** The protocol whose terms describe this message. Client messages use the terms of Multi-Paxos. */
+export const protocolOfMessage = (type: string): ProtocolName => (type in RAFT_MESSAGES ? 'raft' : 'multi-paxos');
+
+export function kindOf(m: AnyMessage): MessageKind {
+  const spec = specOf(m);
+  return spec.isEmpty?.(m) === true ? 'heartbeat' : spec.kind;
+}
+
+/** Heartbeats and their answers: most of what is sent, and the least of what one looks for. */
+export const isHeartbeat = (m: AnyMessage): boolean => kindOf(m) === 'heartbeat';
+
+/** `Accept 3 1.n1 x=4`, `Promise 2.n2 [1 1.n1 x=1]`. */
+export const printMessage = (m: AnyMessage): string => specOf(m).line(m);
+
+/** 0: it is about no slot. */
+export const slotOf = (m: AnyMessage): Slot => specOf(m).slot?.(m) ?? 0;
+
+export const entryIn = (m: AnyMessage): Entry | undefined => specOf(m).entry?.(m);
+
+export const ballotOf = (m: AnyMessage): Ballot | null =>
+  specOf(m).ballot?.(m) ?? ('ballot' in m ? m.ballot : 'term' in m ? termBallot(m.term) : null);

@@ -1,0 +1,62 @@
+// The settings that put nodes and clients into regions, and the form of their texts. What follows from them is in `regions.ts`.
+import { ms, type Micros } from '../../base/units.ts';
+import { CLOUD_REGIONS, isCloudRegion } from './cloud-regions.ts';
+import type { FieldSpec } from './field-spec.ts';
+
+export const ROUND_TRIP_MILLIS = { min: 0.02, max: 10_000 } as const;
+const MAX_LISTED = 32;
+
+// A region of one's own has a prefix, so that a misspelt cloud region is refused.
+const isRegion = (name: string): boolean => isCloudRegion(name) || /^site-[a-z0-9]{1,9}$/.test(name);
+const isRegionList = (text: string): boolean => text.split(',').every((name, i) => i < MAX_LISTED && isRegion(name));
+const REGION_LIST = `up to ${MAX_LISTED} regions with commas between them: ${CLOUD_REGIONS.join(', ')}, or your own, as site-a`;
+
+export interface RoundTrip {
+  readonly a: string;
+  readonly b: string;
+  readonly micros: Micros;
+}
+
+/** Reads `site-a:site-b:30ms`; null where it does not fit. */
+export function readRoundTrip(text: string): RoundTrip | null {
+  const [, a = '', b = '', number] = /^([^:]+):([^:]+):(\d+(?:\.\d+)?)ms$/.exec(text) ?? [];
+  const millis = Number(number);
+  const fits = a !== b && isRegion(a) && isRegion(b) && millis >= ROUND_TRIP_MILLIS.min && millis <= ROUND_TRIP_MILLIS.max;
+  return fits ? { a, b, micros: ms(millis) } : null;
+}
+
+export const REGIONS_PART = 'Regions';
+const SHARED = { type: 'text', live: true, group: 'network', part: REGIONS_PART } as const;
+
+export const REGION_FIELDS = {
+  regions: {
+    ...SHARED,
+    initial: 'none',
+    fits: isRegionList,
+    expected: `none, or ${REGION_LIST}`,
+    option: 'regions',
+    label: 'Regions of the nodes',
+    does: 'Where n1, n2, … are. A short list repeats.',
+    added: { version: 4 },
+  },
+  clientRegions: {
+    ...SHARED,
+    initial: 'same',
+    fits: isRegionList,
+    expected: `same, or ${REGION_LIST}`,
+    option: 'client-regions',
+    label: 'Regions of the clients',
+    does: 'Where c1, c2, … are; you are with c1. Same: the list of the nodes.',
+    added: { version: 4 },
+  },
+  roundTrips: {
+    ...SHARED,
+    initial: 'measured',
+    fits: (text: string): boolean => text.split(',').every((one) => readRoundTrip(one) !== null),
+    expected: `measured, or round trips of ${ROUND_TRIP_MILLIS.min}ms to ${ROUND_TRIP_MILLIS.max}ms between two regions, as site-a:site-b:30ms,site-a:east-us:8ms`,
+    option: 'round-trips',
+    label: 'Round trips between regions',
+    does: 'Your own figures. They replace the measured ones.',
+    added: { version: 4 },
+  },
+} as const satisfies Readonly<Record<string, FieldSpec>>;

@@ -1,0 +1,62 @@
+// Regions: which texts are taken, who is where, and how long messages then travel.
+import { expect, it } from 'vitest';
+import { ms, nameOf, YOU } from '../../base/units.ts';
+import { checkConfig, DEFAULT_CONFIG, type Config } from './config.ts';
+import { deployedIn, longerTimeouts } from './deployments.ts';
+import { foresee } from '../metrics/model.ts';
+import { linkDelay, longestDelay, regionLabel, regionOf } from './regions.ts';
+import { makeWorld } from './world.ts';
+
+const THREE: Config = { ...DEFAULT_CONFIG, ...deployedIn('west-us,east-us,west-europe'), nodes: 3, clients: 3, jitterMicros: 0 };
+
+it('a message takes half of the round trip between its regions, also after a node has moved', () => {
+  const world = makeWorld({ config: { ...THREE, ...longerTimeouts(THREE) } });
+  const delaysUntil = (until: number): Record<string, number> => {
+    const delays: Record<string, number> = {};
+    while (world.now < until) for (const f of world.step()!.sent) delays[`${nameOf(f.from)} ${nameOf(f.to)}`] = f.arrivesAt - f.sentAt;
+    return delays;
+  };
+  world.apply({ kind: 'campaign', node: 1 }, 0);
+  expect(delaysUntil(ms(1_000))).toMatchObject({ 'n1 n2': 36_750, 'n2 n1': 36_750, 'n1 n3': 76_250, 'c1 n1': 500, 'n1 c3': 76_250 });
+  world.apply({ kind: 'set', field: 'regions', value: 'west-us,west-us,japan-east' }, world.now);
+  expect(delaysUntil(ms(2_000))).toMatchObject({ 'n1 n2': 500, 'n1 n3': 54_500 });
+});
+
+it('lists repeat, and you are with the first client', () => {
+  const config = { ...THREE, clientRegions: 'site-a,japan-east' };
+  const labels = [4, YOU, YOU + 1, YOU + 2, YOU + 3].map((address) => regionLabel(regionOf(config, address)));
+  expect(labels).toEqual(['West US', 'Site A', 'Site A', 'Japan East', 'Site A']);
+});
+
+it('own round trips replace measured ones, and a pair without any has the one delay', () => {
+  const config = { ...THREE, regions: 'west-us,east-us,site-a', roundTrips: 'east-us:west-us:10ms,site-a:west-us:300.5ms' };
+  expect([linkDelay(config, 1, 2), linkDelay(config, 1, 3), linkDelay(config, 2, 3)]).toEqual([5_000, 150_250, 500]);
+  expect(longestDelay(config)).toBe(150_250);
+  expect(longestDelay({ delayMicros: 7 })).toBe(7);
+});
+
+it.each([
+  { regions: '' },
+  { regions: 'west-eu' },
+  { regions: 'constructor' },
+  { regions: ['west-us'] },
+  { clientRegions: 'west-us,' },
+  { roundTrips: 'site-a:site-b:0ms' },
+  { roundTrips: 'site-a:site-a:5ms' },
+  { roundTrips: 'site-a:site-b:5' },
+  { roundTrips: Array(500).fill('site-a:site-b:5ms').join() },
+])('refuses bad text %#', (config) => {
+  expect(checkConfig(config)).toMatchObject({ ok: false, error: expect.stringContaining('expected') as string });
+});
+
+it('time-outs are made longer only where they are too short, and stay in range', () => {
+  expect(longerTimeouts(DEFAULT_CONFIG)).toEqual({});
+  const far = { ...THREE, roundTrips: 'west-us:east-us:10000ms' };
+  const fitted = { ...far, ...longerTimeouts(far) };
+  expect(checkConfig(fitted).ok).toBe(true);
+  expect(longerTimeouts(fitted)).toEqual({});
+});
+
+it('the model says nothing under regions', () => {
+  expect(foresee(THREE)).toEqual({ phase1: null, phase2: null, perSecond: null, latencyMicros: null });
+});

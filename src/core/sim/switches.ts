@@ -1,0 +1,20 @@
+// The rules that can be turned off, in every protocol.
+import { SWITCHES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import { RAFT_SWITCHES, type RaftSwitch } from '../../protocols/raft/algorithm/settings.ts';
+import type { ProtocolName } from './config.ts';
+
+export type AnySwitch = SwitchName | RaftSwitch;
+
+const TABLES: Readonly<Record<ProtocolName, Readonly<Partial<Record<AnySwitch, string>>>>> = {
+  'multi-paxos': SWITCHES,
+  raft: RAFT_SWITCHES,
+};
+
+export const PROTOCOLS = Object.keys(TABLES) as readonly ProtocolName[];
+
+export const switchesOf = (protocol: ProtocolName): readonly AnySwitch[] => Object.keys(TABLES[protocol]) as AnySwitch[];
+
+/** What is broken, in one sentence. Two protocols may have a switch of the same name. */
+export const describeSwitch = (protocol: ProtocolName, name: AnySwitch): string => TABLES[protocol][name] ?? '';
+
+export const ALL_SWITCHES: readonly AnySwitch[] = [...new Set(Object.values(TABLES).flatMap((table) => Object.keys(table) as AnySwitch[]))];

@@ -1,0 +1,177 @@
+// The variants of Multi-Paxos in whole clusters, with every check on: ballot leader election, flexible quorums, thrifty leaders, witnesses.
+import { describe, expect, it } from 'vitest';
+import { ms, type NodeId } from '../../base/units.ts';
+import type { MessageType } from '../../protocols/paxos/algorithm/messages.ts';
+import { Checks } from '../../protocols/paxos/checks/checks.ts';
+import { DEFAULT_CONFIG, type Config } from './config.ts';
+import type { EventRecord } from './events.ts';
+import type { Input } from './inputs.ts';
+import { quorumIn, unsafeQuorums } from './quorums.ts';
+import { makeWorld, type World } from './world.ts';
+
+class Cluster {
+  readonly world: World;
+  private readonly checks: Checks;
+
+  constructor(config: Partial<Config>) {
+    this.world = makeWorld({ config: { ...DEFAULT_CONFIG, ...config } });
+    this.checks = new Checks(this.world);
+  }
+
+  /** Throws where a check fails. */
+  run(millis: number, ...inputs: Input[]): EventRecord[] {
+    const records = inputs.map((input) => this.checked(this.world.apply(input, this.world.now)));
+    const end = this.world.now + ms(millis);
+    while ((this.world.nextAt() ?? Infinity) <= end) records.push(this.checked(this.world.step()!));
+    return records;
+  }
+
+  private checked(record: EventRecord): EventRecord {
+    const violation = this.checks.observe(record, this.world);
+    if (violation !== null) throw new Error(`${violation.invariant}: ${violation.says}`);
+    return record;
+  }
+}
+
+function ledByN1(config: Partial<Config>): Cluster {
+  const cluster = new Cluster(config);
+  cluster.run(500, { kind: 'campaign', node: 1 });
+  return cluster;
+}
+
+const crash = (node: NodeId): Input => ({ kind: 'crash', node });
+const restart = (node: NodeId): Input => ({ kind: 'restart', node });
+const cut = (a: NodeId, b: NodeId): Input[] => [
+  { kind: 'cut', from: a, to: b },
+  { kind: 'cut', from: b, to: a },
+];
+const apart = (...nodes: NodeId[]): Input[] => nodes.flatMap((a) => nodes.flatMap((b) => (a < b ? cut(a, b) : [])));
+const elected = (records: EventRecord[]): NodeId[] => records.filter((r) => r.notes.some((n) => n.kind === 'lead')).map((r) => r.actor);
+const answers = (records: EventRecord[]): number => records.filter((r) => r.worldNotes.some((n) => n.kind === 'answered')).length;
+const sent = (records: EventRecord[], type: MessageType): EventRecord['sent'] =>
+  records.flatMap((r) => r.sent).filter((f) => f.message.type === type);
+
+describe('ballot leader election, without pre-vote and check-quorum', () => {
+  function settled(nodes: number): Cluster {
+    const cluster = new Cluster({ nodes, election: 'ble', preVote: false, checkQuorum: false });
+    expect(elected(cluster.run(1_050))).toEqual([nodes]);
+    return cluster;
+  }
+
+  function expectRecovery(cluster: Cluster, faults: Input[], leader: NodeId): void {
+    expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // four rounds, and Phase 1
+    const later = cluster.run(3_000);
+    expect(elected(later)).toEqual([]);
+    expect(answers(later)).toBeGreaterThan(50);
+  }
+
+  it('[E7] quorum loss: the only node that reaches a quorum takes over', () => expectRecovery(settled(5), apart(2, 3, 4, 5), 1));
+
+  it('[E8] constrained election: it takes over though its log is behind', () => {
+    const cluster = settled(5);
+    cluster.run(140, ...cut(5, 1));
+    expect(cluster.world.node(1).node.log.last()).toBeLessThan(cluster.world.node(2).node.log.last());
+    expectRecovery(cluster, [{ kind: 'isolate', node: 5 }, ...apart(2, 3, 4)], 1);
+  });
+
+  it('[E8] chained: the leader changes once', () => expectRecovery(settled(3), cut(1, 3), 1));
+
+  it('[E9] a leader that restarts before anybody misses it leads again', () => expectRecovery(settled(3), [crash(3), restart(3)], 3));
+});
+
+describe('leadership transfer', () => {
+  it.each(['eager', 'lazy', 'ble'] as const)('[H2] waits for no leader lease, and the successor stays (%s)', (election) => {
+    const cluster = new Cluster({ election, leaseMicros: ms(2_000), readMode: 'leader-lease' });
+    const to = (elected(cluster.run(1_000)).at(-1)! % 5) + 1;
+    expect(elected(cluster.run(100, { kind: 'transfer', to }))).toEqual([to]);
+    expect(elected(cluster.run(2_500))).toEqual([]);
+  });
+
+  it('[H3] the preferred leader gets the lead only when it reaches a quorum', () => {
+    const cluster = ledByN1({});
+    expect(elected(cluster.run(1_500, ...apart(2, 3, 4, 5), { kind: 'set', field: 'preferredLeader', value: 5 }))).toEqual([]);
+    expect(elected(cluster.run(500, { kind: 'heal' }))).toEqual([5]);
+  });
+});
+
+describe('flexible quorums', () => {
+  it.each(['log', 'quorum', 'leader-lease'] as const)(
+    '[F1] [F2] two of five go on, and four are needed to elect (%s reads)',
+    (readMode) => {
+      const cluster = ledByN1({ quorum1: 4, quorum2: 2, readMode, leaseMicros: ms(150) });
+      expect(answers(cluster.run(1_500, crash(3), crash(4), crash(5)))).toBeGreaterThan(40);
+      expect(elected(cluster.run(1_500, crash(1), restart(3), restart(4)))).toEqual([]);
+      expect(elected(cluster.run(1_500, restart(5)))).not.toEqual([]);
+    },
+  );
+
+  it('[F1] sizes that do not intersect are called unsafe, and a check catches what follows', () => {
+    const cluster = ledByN1({ quorum2: 2 });
+    expect(unsafeQuorums(cluster.world.config)).toContain('3 (Phase 1) and 2 (Phase 2) among 5');
+    expect(unsafeQuorums({ ...cluster.world.config, quorum1: 4 })).toBeNull();
+    cluster.run(1_000, {
+      kind: 'partition',
+      groups: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    });
+    expect(() => cluster.run(500, { kind: 'command', operation: { op: 'put', key: 'x', value: '1' }, to: 3 })).toThrow(/^I5/);
+  });
+
+  it('[F3] another number of members uses majorities, and so does Raft', () => {
+    const cluster = ledByN1({ nodes: 3, quorum1: 3, quorum2: 1 });
+    cluster.run(1_000, { kind: 'add-node' }, { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'stop-the-world' });
+    expect(answers(cluster.run(300, crash(2)))).toBeGreaterThan(5);
+    cluster.run(100, crash(3));
+    expect(answers(cluster.run(300))).toBe(0);
+    expect(quorumIn({ ...cluster.world.config, protocol: 'raft' }, 'phase2')).toBe(2);
+  });
+});
+
+it('[F4] a thrifty leader asks the fastest quorum, and others when one of them is down', () => {
+  const cluster = ledByN1({ thrifty: true, nodeSyncMicros: [null, ms(20), ms(10), null, null] });
+  const asked = (): NodeId[] => {
+    const accepts = sent(cluster.run(1_000), 'Accept').filter((f) => 'slot' in f.message && f.message.slot % 32 !== 0);
+    return [...new Set(accepts.map((f) => f.to))].sort();
+  };
+  expect(asked()).toEqual([4, 5]);
+  expect(cluster.world.node(2).node.appliedIndex).toBeGreaterThan(30);
+  expect(sent(cluster.run(2_000), 'InstallCheckpoint')).toEqual([]);
+  cluster.run(300, crash(5));
+  expect(asked()).toEqual([3, 4]);
+  cluster.run(1_500, restart(5));
+  expect(asked()).toEqual([4, 5]);
+});
+
+describe('a witness', () => {
+  const WITNESS = { nodes: 3, witnesses: 1, checkpointEvery: 10 };
+
+  it('[W1] never leads, answers no read, and holds no state', () => {
+    const cluster = ledByN1(WITNESS);
+    const read: Input = { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 3 };
+    const records = cluster.run(1_000, read, { kind: 'campaign', node: 3 }, { kind: 'transfer', to: 3 });
+    expect(elected(records)).toEqual([]);
+    expect(sent(records, 'Reply').filter((f) => f.from === 3)).toEqual([]);
+    expect(cluster.world.node(3).node.machine.contents()).toEqual([]);
+  });
+
+  it.each(['own', 'coordinated'] as const)('[W2] keeps its log for a replica that is down, and cuts it later (%s)', (checkpointPolicy) => {
+    const cluster = ledByN1({ ...WITNESS, checkpointPolicy });
+    cluster.run(1_500, crash(2));
+    const chosen = cluster.world.node(1).node.commitIndex;
+    expect(answers(cluster.run(2_000, crash(1), restart(2)))).toBeGreaterThan(20);
+    cluster.run(1_500, restart(1));
+    expect(cluster.world.node(3).node.log.floor).toBeGreaterThan(chosen);
+  });
+
+  it('[W3] never gives its checkpoint to a replica: the cluster waits for the state', () => {
+    const cluster = ledByN1({ ...WITNESS, nodes: 5, witnesses: 3 });
+    cluster.run(1_500, crash(2), crash(5));
+    cluster.run(500, restart(5));
+    expect(cluster.world.node(5).node.checkpoint!.state.items).toEqual([]);
+    cluster.run(100, crash(1), crash(3), crash(4));
+    expect(sent(cluster.run(1_500, restart(2), restart(3)), 'InstallCheckpoint')).toEqual([]);
+    expect(answers(cluster.run(3_000, restart(1)))).toBeGreaterThan(20);
+  });
+});

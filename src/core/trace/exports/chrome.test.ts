@@ -1,0 +1,116 @@
+// The trace events of random runs, read as Perfetto's documents and its importer say that it reads them: events by time, at one time the longest span first;
+// spans of a track nest; an arrow is bound to the span that is open last; events of one category and id are one track, which its first event names.
+import { describe, expect, it } from 'vitest';
+import { runSeed } from '../../search/run-seed.ts';
+import { ChromeTrace } from './chrome.ts';
+import { execute, type Course } from './executed.ts';
+import { written } from './writer.ts';
+
+interface ChromeEvent {
+  readonly name: string;
+  readonly ph: string;
+  readonly pid: number;
+  readonly tid: number;
+  readonly ts: number;
+  readonly dur?: number;
+  readonly id?: number | string;
+  readonly cat?: string;
+  readonly s?: string;
+  readonly bp?: string;
+  readonly args?: { readonly name?: string };
+}
+
+/** What the Trace Event Format demands of each phase, beside name, pid, tid and, but for metadata, ts. */
+const PHASES: Readonly<Record<string, (e: ChromeEvent) => boolean>> = {
+  M: (e) => ['process_name', 'thread_name'].includes(e.name) && typeof e.args?.name === 'string',
+  X: (e) => e.dur! > 0,
+  s: (e) => e.id !== undefined && e.cat !== undefined,
+  f: (e) => e.id !== undefined && e.cat !== undefined && e.bp === 'e',
+  n: (e) => e.id !== undefined && e.cat !== undefined,
+  b: (e) => e.id !== undefined && e.cat !== undefined,
+  e: (e) => e.id !== undefined && e.cat !== undefined,
+  i: (e) => ['g', 'p', 't'].includes(e.s!),
+};
+
+const eventsOf = (run: Course): readonly ChromeEvent[] =>
+  (JSON.parse([...written(new ChromeTrace(), execute(run))].join('\n')) as { traceEvents: ChromeEvent[] }).traceEvents;
+
+const nanos = (micros: number): number => Math.floor(micros * 1000);
+const lengthOf = (e: ChromeEvent): number => (e.ph === 'X' ? nanos(e.dur!) : -1);
+
+/** Spans that are open on each track, as events come; says which one is the last. */
+class Tracks {
+  private readonly open = new Map<number, ChromeEvent[]>();
+
+  begin(e: ChromeEvent): void {
+    const spans = this.at(e);
+    const around = spans.at(-1);
+    const end = (s: ChromeEvent): number => nanos(s.ts) + Math.max(0, lengthOf(s));
+    if (around !== undefined && end(e) > end(around)) expect.unreachable(`${e.name} does not end within ${around.name}`);
+    spans.push(e);
+  }
+
+  last(e: ChromeEvent): ChromeEvent | undefined {
+    return this.open.get(e.tid)?.at(-1);
+  }
+
+  private at({ tid, ts }: ChromeEvent): ChromeEvent[] {
+    const spans = (this.open.get(tid) ?? []).filter((s) => nanos(s.ts) + Math.max(0, lengthOf(s)) > nanos(ts));
+    this.open.set(tid, spans);
+    return spans;
+  }
+}
+
+const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
+
+describe('Chrome trace events', () => {
+  it('are each of their phase, on a track that has a name of its own', () => {
+    for (const run of RUNS) {
+      const events = eventsOf(run);
+      const names = new Map(events.flatMap((e) => (e.ph === 'M' ? [[e.tid, e.args!.name!]] : [])));
+      for (const e of events) {
+        if (!PHASES[e.ph]!(e) || e.name === '') expect.unreachable(`${JSON.stringify(e)} is not of its phase`);
+        expect(Number.isInteger(e.pid) && names.has(e.tid) && (e.ph === 'M' || e.ts >= 0)).toBe(true);
+      }
+      expect(new Set(names.values()).size).toBe(names.size);
+      expect([...names.values()]).toEqual(expect.arrayContaining(['nodes', 'clients', 'n1', 'n1 disk', 'c1']));
+    }
+  });
+
+  it('bind both ends of an arrow to the spans of its message', () => {
+    for (const run of RUNS) {
+      const tracks = new Tracks();
+      const begun = new Set<string>();
+      let arrows = 0;
+      for (const e of eventsOf(run)
+        .filter(({ ph }) => ph !== 'M')
+        .sort((a, b) => nanos(a.ts) - nanos(b.ts) || lengthOf(b) - lengthOf(a))) {
+        const message = `${e.id} ${e.name}`;
+        if (e.ph === 'X' || (e.ph === 'i' && e.s === 't')) tracks.begin(e);
+        if (e.ph === 's') {
+          expect(tracks.last(e)?.name.startsWith(`send ${e.name} to `)).toBe(true);
+          expect(begun.has(message)).toBe(false);
+          begun.add(message);
+        }
+        if (e.ph !== 'f') continue;
+        expect(tracks.last(e)?.name.startsWith(`${e.name} from `)).toBe(true);
+        expect(begun.delete(message)).toBe(true);
+        arrows++;
+      }
+      expect(arrows).toBeGreaterThan(50);
+    }
+  });
+
+  it('have one track for the requests of a session, one request after another', () => {
+    for (const run of RUNS) {
+      const open = new Map<string | number, string | null>();
+      for (const { ph, id, cat, name } of eventsOf(run)) {
+        if (cat !== 'request') continue;
+        if (ph === 'n') expect([open.has(id!), name]).toEqual([false, `requests of ${id}`]);
+        else expect(open.get(id!)).toBe(ph === 'b' ? null : name);
+        open.set(id!, ph === 'b' ? name : null);
+      }
+      expect(open.size).toBeGreaterThan(0);
+    }
+  });
+});

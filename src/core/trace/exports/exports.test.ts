@@ -1,0 +1,148 @@
+// The exports, opened: by the tool's own code where there is a package of it (Mermaid, EDN, CSV), by what its documents demand otherwise, over
+// random runs with faults.
+import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
+import { csvParse } from 'd3-dsv';
+import { parseEDNString } from 'edn-data';
+import { describe, expect, it } from 'vitest';
+import { PAXOS_READER } from '../../../protocols/paxos/simulation/read-paxos.ts';
+import { runSeed } from '../../search/run-seed.ts';
+import { ClientHistory } from './client-history.ts';
+import { EdnHistory } from './edn.ts';
+import { execute, type Course } from './executed.ts';
+import { MermaidSequence } from './mermaid.ts';
+import { MetricsCsv } from './metrics.ts';
+import { ShivizLog } from './shiviz.ts';
+import { written, type Writer } from './writer.ts';
+
+const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
+
+const textOf = (writer: Writer, run: Course): string => [...written(writer, execute(run))].map((l) => `${l}\n`).join('');
+
+/** Mermaid in its small build: a script for a page, which leaves its one name where it runs. */
+function mermaid(): { readonly parse: (text: string) => Promise<unknown> } {
+  const page = { console, setTimeout, structuredClone };
+  const script = readFileSync('node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js', 'utf8');
+  return runInNewContext(`${script}\nglobalThis.mermaid`, page) as ReturnType<typeof mermaid>;
+}
+
+describe('ShiViz', () => {
+  // As its own page opens a file: the first line is the expression, from the beginning to the end of a line; the second one parts runs, and is empty
+  // where there is one run; the log comes after. Event, host and clock are named, a host is in its own clock, each host's own times rise from 1
+  // without a hole, and nothing is known that has not happened.
+  it('finds every event by the expression that the file begins with, and every clock is one', () => {
+    for (const run of RUNS) {
+      const [expression, delimiter, ...lines] = textOf(new ShivizLog(), run).trimEnd().split('\n');
+      expect(delimiter).toBe('');
+      const counted = new Map<string, number>();
+      let events = 0;
+      for (const { groups } of lines.join('\n').matchAll(new RegExp(`^${expression}$`, 'gm'))) {
+        const { event, host, clock } = groups as { event: string; host: string; clock: string };
+        const times = JSON.parse(clock) as Record<string, number>;
+        expect(event.trim()).not.toBe('');
+        expect(times[host]).toBe((counted.get(host) ?? 0) + 1);
+        counted.set(host, times[host]!);
+        for (const [other, n] of Object.entries(times)) expect(n > 0 && n <= (counted.get(other) ?? 0)).toBe(true);
+        events++;
+      }
+      expect(events * 2).toBe(lines.length);
+      expect(events).toBeGreaterThan(100);
+    }
+  });
+});
+
+describe('Mermaid', () => {
+  it(
+    'Mermaid itself parses every diagram, at the length that it reads, and none with a line that is wrong',
+    { tags: ['slow'] },
+    async () => {
+      const { parse } = mermaid();
+      for (const run of RUNS.slice(0, 2)) {
+        const diagram = textOf(new MermaidSequence(run.header), run);
+        expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
+        expect(diagram.length).toBeLessThan(50_000);
+        expect(diagram.split('->>').length).toBeGreaterThan(20);
+      }
+      await expect(parse('sequenceDiagram\n  n1->n2\n')).rejects.toThrow('Parse error');
+    },
+  );
+});
+
+describe('the clients’ history', () => {
+  it('a process has one operation at a time; every operation ends once', () => {
+    for (const run of RUNS) {
+      const open = new Set<number>();
+      [...written(new ClientHistory(), execute(run))].forEach((text, i) => {
+        const { index, process, type } = JSON.parse(text) as { index: number; process: number; type: string };
+        expect(index).toBe(i);
+        if (type === 'invoke') expect(open.has(process)).toBe(false);
+        else expect(open.delete(process)).toBe(true);
+        if (type === 'invoke') open.add(process);
+      });
+      expect(open.size).toBe(0);
+    }
+  });
+});
+
+/** A line of the history in EDN, as Jepsen's checkers see it. */
+interface Op {
+  readonly process: number;
+  readonly type: string;
+  readonly f: string;
+  readonly value: readonly (readonly [f: string, key: string, value: string | null])[];
+  readonly index: number;
+}
+
+const ednOf = (run: Course): readonly Op[] => {
+  const edn = new EdnHistory();
+  const lines = [...written(new ClientHistory((line) => edn.of(line)), execute(run))];
+  return lines.map((l) => parseEDNString(l, { mapAs: 'object', keywordAs: 'string' }) as unknown as Op);
+};
+
+describe('the clients’ history in EDN', () => {
+  // What Knossos asserts of a history, and its model of many registers of an operation.
+  it('has operations that Knossos’ multi-register takes', () => {
+    for (const run of RUNS) {
+      const open = new Map<number, Op>();
+      const keys = new Set<string>();
+      ednOf(run).forEach((op, i) => {
+        const [[f, key, value]] = op.value as [Op['value'][number]];
+        expect([op.index, op.f, op.value.length]).toEqual([i, 'txn', 1]);
+        if (f === 'write') expect(value).not.toBeNull();
+        else expect(f).toBe('read');
+        if (op.process === 0) keys.add(key);
+        expect(keys.has(key)).toBe(true);
+        const asked = open.get(op.process);
+        expect(asked === undefined).toBe(op.type === 'invoke');
+        if (op.type === 'invoke') open.set(op.process, op);
+        else expect(open.delete(op.process) && ['ok', 'fail', 'info'].includes(op.type)).toBe(true);
+        if (op.type === 'fail') expect(op.value).toEqual(asked!.value);
+      });
+      expect(open.size).toBe(0);
+    }
+  });
+
+  it('keeps every character of a value', () => {
+    const value = '"q\\" \b\f\n\t é ∅ ; #{}';
+    const lines = [...new EdnHistory().of({ index: 0, process: 1, type: 'ok', f: 'get', key: 'x', value, time: 0, event: 0 })];
+    expect(lines.at(-1)).toMatch(/^\{:process 1, :type :ok, :f :txn, :value \[\[:read "x" "/);
+    const op = parseEDNString(lines.at(-1)!, { mapAs: 'object', keywordAs: 'string' });
+    expect(op).toMatchObject({ value: [['read', 'x', value]], index: 2 });
+  });
+});
+
+describe('metrics', () => {
+  it('a CSV reader gives whole numbers under named columns, and their sums are those of the run', () => {
+    for (const run of RUNS) {
+      const rows = csvParse(textOf(new MetricsCsv(100_000, PAXOS_READER), run));
+      const sum = (column: string): number => rows.reduce((n, r) => n + Number(r[column]), 0);
+      rows.forEach((r, i) => {
+        for (const column of rows.columns) expect(r[column]).toMatch(/^\d+$/);
+        expect(Number(r['from_micros'])).toBe(i * 100_000);
+      });
+      expect(sum('events')).toBe(run.events);
+      expect(sum('slots_chosen')).toBe(run.chosen);
+      expect(sum('answers')).toBeLessThanOrEqual(sum('requests'));
+    }
+  });
+});

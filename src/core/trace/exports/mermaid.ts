@@ -1,0 +1,75 @@
+// A run as a Mermaid sequence diagram: messages as they arrive or are lost, crashes, elections and choices as notes. Heartbeats and what a node
+// sends to itself are left out, and so is what comes after the size that Mermaid reads.
+import { nameOf, type EventNumber } from '../../../base/units.ts';
+import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { printEntry } from '../../../protocols/common/entry.ts';
+import { initialMembers, type Config } from '../../sim/config.ts';
+import type { AnyFlight } from '../../sim/events.ts';
+import type { RunHeader } from '../../sim/inputs.ts';
+import { isHeartbeat } from '../../sim/messages/table.ts';
+import { readerOf, type CommonRecord } from '../../sim/reader.ts';
+import { termsOf, type Terms } from '../../sim/terms.ts';
+import type { Told } from './executed.ts';
+import { labelOf } from './labels.ts';
+import type { Writer } from './writer.ts';
+
+/** Mermaid reads 50,000 characters unless it is told otherwise. */
+const MAX_CHARACTERS = 48_000;
+
+/** The diagram's lines, of the events from `from` on. */
+export class MermaidSequence implements Writer {
+  private readonly config: Config;
+  private readonly from: EventNumber;
+  private size = 0;
+
+  constructor({ config }: RunHeader, from: EventNumber = 0) {
+    this.config = config;
+    this.from = from;
+  }
+
+  begin(): readonly string[] {
+    const before = this.from === 0 ? [] : [`  Note over n1: ${this.from} events of the run lie before.`];
+    return ['sequenceDiagram', ...initialMembers(this.config.nodes).map((n) => `  participant ${nameOf(n)}`), ...before];
+  }
+
+  *take({ record }: Told): Generator<string> {
+    if (record.number < this.from) return;
+    for (const line of linesOf(readerOf({ config: this.config }).common(record), termsOf(this.config))) {
+      this.size += line.length + 3;
+      if (this.isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
+      yield `  ${line}`;
+    }
+  }
+
+  end(): readonly string[] {
+    return [];
+  }
+
+  isFull(): boolean {
+    return this.size > MAX_CHARACTERS;
+  }
+}
+
+function linesOf(r: CommonRecord, t: Terms): readonly string[] {
+  const { happening: h } = r;
+  const lines: string[] = [];
+  const waits = r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
+  if ((h.kind === 'deliver' || h.kind === 'lose') && !waits) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
+  for (const n of r.worldNotes) if (n.kind === 'dropped') lines.push(...arrow(n.flight, '-x'));
+  for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
+  r.notes.forEach((n, i) => {
+    const by = r.noteActors?.[i] ?? r.actor;
+    if (n.kind === 'recover') lines.push(note(by, t`restarts with promise ${printBallot(n.promised)}`));
+    else if (n.kind === 'lead') lines.push(note(by, t`leads in ${printBallot(n.ballot)}`));
+    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, t`slot ${n.slot} chosen: ${printEntry(n.entry)}`));
+  });
+  return lines;
+}
+
+const arrow = ({ from, to, message }: AnyFlight, line: '->>' | '-x'): readonly string[] =>
+  from === to || isHeartbeat(message) ? [] : [`${nameOf(from)}${line}${nameOf(to)}: ${text(labelOf(message))}`];
+
+const note = (node: number, says: string): string => `Note over ${nameOf(node)}: ${text(says)}`;
+
+// Mermaid ends a line at `;`, and reads `#…;` as a character.
+const text = (s: string): string => s.replaceAll(/[#;]/g, (c) => (c === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');

@@ -1,0 +1,55 @@
+// Logs of other programs are read in each of the forms that ShiViz takes, and drawn with an arrow for each message and no more.
+import { describe, expect, it } from 'vitest';
+import { looksLikeOtherLog, readOtherLog, type OtherLog } from './other-log.ts';
+import { otherLogPicture } from '../../features/import-log/model/other-log-picture.ts';
+import { toSvg } from '../view/picture/to-svg.ts';
+
+const EVENTS: readonly (readonly [says: string, clock: string])[] = [
+  ['sends prepare 5', 'p1 {"p1":1}'],
+  ['promises 5', 'a1 {"a1":1,"p1":1}'],
+  ['tells a2', 'a1 {"a1":2,"p1":1}'],
+  ['hears of it', 'a2 {"a2":1,"a1":2,"p1":1}'],
+  ['has a promise', 'p1 {"p1":2,"a1":2}'],
+];
+const log = (text: string): OtherLog => {
+  const read = readOtherLog(text);
+  if (!read.ok) throw new Error(read.error);
+  return read.value;
+};
+
+describe('the log of another program', () => {
+  it.each([
+    ['the words above', EVENTS.map(([says, clock]) => `${says}\n${clock}`)],
+    ['the words below', EVENTS.map(([says, clock]) => `${clock}\n${says}`)],
+    ['an expression first', ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', '', ...EVENTS.map(([says, clock]) => `${says}\n${clock}`)]],
+    ['another order', EVENTS.map(([says, clock]) => `${says}\n${clock}`).reverse()],
+  ])('with %s', (_, lines) => {
+    const text = lines.join('\n');
+    expect(looksLikeOtherLog(text)).toBe(true);
+    expect(log(text).events).toEqual([
+      { host: 'p1', says: 'sends prepare 5', from: [] },
+      { host: 'a1', says: 'promises 5', from: [0] },
+      { host: 'a1', says: 'tells a2', from: [] },
+      expect.objectContaining({ from: [2] }), // and none from p1, which a1 knew
+      expect.objectContaining({ from: [2] }),
+    ]);
+  });
+
+  it('is drawn with all its hosts, words and messages', () => {
+    const svg = toSvg(otherLogPicture(log(EVENTS.flat().join('\n')), 'Paxos <by hand>', 'light'));
+    for (const said of ['>p1<', '>a2<', '>hears of it<', 'Paxos &lt;by hand&gt;']) expect(svg).toContain(said);
+    expect(svg.match(/stroke-linecap="round"/g)).toHaveLength(3);
+  });
+
+  it('is refused with its line where an event stands twice, and where it is too long', () => {
+    const twice = [...EVENTS, EVENTS[1]!].flat().join('\n');
+    expect(readOtherLog(twice)).toMatchObject({ error: 'Line 12: found event 1 of a1 a second time; expected it once.' });
+    const long = Array.from({ length: 3_000 }, (_, i) => `x\np1 {"p1":${i + 1}}`).join('\n');
+    expect(readOtherLog(long)).toMatchObject({ error: expect.stringContaining('expected at most 2,000') });
+  });
+
+  it('is not what Synod reads otherwise', () => {
+    for (const text of ['cluster 3\nrun 1s', '{"format":"synod-trace"}\n{"type":"end"}', '{\n"cluster": { "nodes": 3 }\n}', 'x {"y":1}'])
+      expect(looksLikeOtherLog(text)).toBe(false);
+  });
+});

@@ -1,0 +1,141 @@
+// The log grid in words: what a cell says to a screen reader and in the line beneath the grid, and the whole as sentences.
+// The signs are drawn elsewhere; nothing here knows of pixels.
+import { nameOf, type Slot } from '../../base/units.ts';
+import { listNodes } from '../../base/words.ts';
+import { termsOf, type Terms } from '../sim/terms.ts';
+import type { CellFrame, LogFrame, NodeFrame } from './frame.ts';
+import { isTerm } from './words.ts';
+
+/** Longer entries are cut in a cell; the whole stands in the line beneath and in the inspector. */
+const CELL_CHARACTERS = 5;
+
+/** An entry in the few characters of a cell: `x=4`, `x=9…` for `x=9 if v2`, `x +11` for `x=9 +11`, which holds eleven more commands. */
+export function shortEntry(text: string): string {
+  if (isConfiguration(text)) return shortMembers(text);
+  if (text.length <= CELL_CHARACTERS) return text;
+  const more = / \+\d+$/.exec(text)?.[0];
+  if (more !== undefined) return `${text.slice(0, Math.max(1, CELL_CHARACTERS - more.length)).replace(/\W$/, '')}${more}`;
+  return `${text.slice(0, CELL_CHARACTERS - 1).trimEnd()}…`;
+}
+
+/** `{n1 n2 n4}`: an entry that names the members (M1). */
+export const isConfiguration = (text: string): boolean => text.startsWith('{') && text.endsWith('}');
+
+/** The members by their numbers, `{2 3 4}`; where they are too many, how many: `{5 n}`. */
+function shortMembers(text: string): string {
+  if (text.includes('+')) return 'joint';
+  const members = text.slice(1, -1).split(' ');
+  return members.length > 3 ? `{${members.length} n}` : `{${members.map((m) => m.slice(1)).join(' ')}}`;
+}
+
+const entryOf = (cell: CellFrame): string =>
+  cell.noop ? 'a no-op (∅)' : isConfiguration(cell.text) ? `the configuration ${cell.text}` : cell.text;
+
+// A term is the one in which the entry was made. It may have been committed in a later one.
+const ballotWords = ({ ballot }: CellFrame): string =>
+  ballot === null ? '' : isTerm(ballot.text) ? ` (an entry of term ${ballot.round})` : ` in ballot ${ballot.text}`;
+
+/** Who governs the slot, where the members change within what is shown; otherwise ''. */
+export function sayGoverns(log: Pick<LogFrame, 'members'>, slot: Slot): string {
+  const { members = [] } = log;
+  const now = members.findLast((m) => m.from <= slot) ?? members[0];
+  if (members.length < 2 || now === undefined) return '';
+  const since = now === members[0] ? '' : `, from slot ${now.from} on`;
+  return ` ${listNodes(now.members)} govern it${since}.`;
+}
+
+/** The slots shown from which other members govern (M3). */
+export const governFrom = ({ members = [], first, count }: Pick<LogFrame, 'members' | 'first' | 'count'>): readonly Slot[] =>
+  members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
+
+/** What the votes on disks say of a slot, whoever knows it. */
+export function sayTruth(cell: CellFrame, slot: Slot, t: Terms = termsOf()): string {
+  if (cell.state === 'folded') return t`In fact, slot ${slot}: chosen, and under a checkpoint.`;
+  if (cell.state === 'empty') return t`In fact, slot ${slot}: nothing is chosen yet.`;
+  const ballot = ballotWords(cell);
+  const applied = cell.state === 'applied' ? ', and it is applied' : '';
+  return t`In fact, slot ${slot}: ${entryOf(cell)} is chosen${ballot}${applied}.`;
+}
+
+/** What a node knows of a slot. */
+export function sayCell(cell: CellFrame, slot: Slot, node: number, t: Terms = termsOf()): string {
+  const where = t`${nameOf(node)}, slot ${slot}`;
+  const ballot = ballotWords(cell);
+  switch (cell.state) {
+    case 'empty':
+      return t`${where}: empty.`;
+    case 'gap':
+      return t`${where}: it holds nothing here, though a slot above is in use.`;
+    case 'written':
+      return t`${where}: its vote for ${entryOf(cell)}${ballot} is written and not synced; a crash may take it.`;
+    case 'voted':
+      return t`${where}: voted for ${entryOf(cell)}${ballot}; the vote is synced.`;
+    case 'chosen':
+      return t`${where}: knows that ${entryOf(cell)} is chosen${ballot}; not applied yet.`;
+    case 'folded':
+      return t`${where}: under the checkpoint; its effect is in the state, and the row is cut.`;
+    case 'applied':
+      return t`${where}: has applied ${entryOf(cell)}${ballot === '' ? '' : t`, chosen${ballot}`}.`;
+    default:
+      return where;
+  }
+}
+
+/** A node's row as one sentence: how far it has applied, and what is open above. */
+export function sayRow(node: NodeFrame, log: LogFrame): string {
+  const cells = log.rows.find((r) => r.node === node.id)?.cells ?? [];
+  const open = cells.flatMap((c, i) => {
+    if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
+    const slot = log.first + i;
+    return [
+      c.state === 'gap'
+        ? `slot ${slot} holds nothing`
+        : termsOf(node)`slot ${slot} ${termsOf(node)(c.state)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`,
+    ];
+  });
+  const part =
+    node.unaware === true
+      ? ', removed and not aware of it,'
+      : node.membership === undefined || node.membership === 'member'
+        ? ''
+        : `, ${node.membership},`;
+  const status = node.status === 'up' ? part : ` is ${node.status},`;
+  return termsOf(
+    node,
+  )`${nameOf(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to slot ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
+}
+
+/** The window in a few words: `window 13–20`. */
+export function sayWindow(log: LogFrame): string {
+  if (log.windowEnd <= log.commitIndex) return `commit ${log.commitIndex}`;
+  return `window ${log.commitIndex + 1}–${log.windowEnd}`;
+}
+
+/** A node's part beside its name in the row label. */
+export function roleWord(node: NodeFrame, short: boolean): string {
+  if (node.status === 'crashed') return short ? 'down' : 'crashed';
+  if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'out' : 'damaged';
+  if (node.status === 'paused') return 'paused';
+  if (node.role === 'leader') return 'leads';
+  if (node.unaware === true) return short ? 'left' : 'removed';
+  if (node.membership === 'learner') return short ? 'learns' : 'learner';
+  if (node.membership === 'removed') return short ? 'left' : 'removed';
+  if (node.witness === true) return short ? 'votes' : 'witness';
+  return node.role === 'candidate' ? 'asks' : '';
+}
+
+/**
+ * Slots with votes in several ballots of one node. They have its colour, all of them, and do not count together: there each cell names its ballot.
+ */
+export function slotsOfLikeBallots({ first, rows }: Pick<LogFrame, 'first' | 'rows'>): ReadonlySet<Slot> {
+  const alike = new Set<Slot>();
+  const known = new Map<string, string>();
+  for (const { cells } of rows)
+    for (const [i, { state, ballot }] of cells.entries()) {
+      if (ballot === null || (state !== 'voted' && state !== 'written')) continue;
+      const key = `${i} ${ballot.node}`;
+      if ((known.get(key) ?? ballot.text) !== ballot.text) alike.add(first + i);
+      known.set(key, ballot.text);
+    }
+  return alike;
+}

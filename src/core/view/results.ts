@@ -1,0 +1,16 @@
+// What an operation returned, in words for a person.
+import { printOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
+import { resultWords } from '../sim/messages/client.ts';
+
+/** `x=4: done, version 3`. */
+export function outcomeText(o: Operation, r: OperationResult): string {
+  switch (o.op) {
+    case 'get':
+      return r.value === undefined ? `${o.key} is absent` : `${o.key} is ${r.value}, version ${r.version}`;
+    case 'delete':
+      return r.ok === true ? `${o.key} is deleted` : `${o.key} was absent already`;
+    case 'put':
+    case 'cas':
+      return `${printOperation(o)}: ${resultWords(r)}`;
+  }
+}

@@ -1,0 +1,91 @@
+// Because of what: the causal past of one event within a stretch of the run, as far as the recorded causes lead back. For lighting it in the
+// diagram and for telling it in words.
+import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
+import type { PastEvent, PastFlight, SpaceTime } from './model.ts';
+
+export interface Because {
+  readonly events: ReadonlySet<EventNumber>;
+  readonly flights: ReadonlySet<number>;
+  /** Stretches of a lane that lead from a cause to what came of it at the same place: a wait, a sync. */
+  readonly waits: readonly { readonly from: PastEvent; readonly to: PastEvent }[];
+  /** Causes that lie before the stretch. */
+  readonly earlier: readonly EventNumber[];
+}
+
+export const NO_PAST: Because = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
+
+/** The event with everything that it follows from. */
+export function becauseOf({ events, flights, first }: Pick<SpaceTime, 'events' | 'flights' | 'first'>, event: EventNumber): Because {
+  const known = new Map(events.map((e) => [e.event, e]));
+  const drawn = new Set(flights.map((f) => f.id));
+  const found = new Set<EventNumber>();
+  const ways = new Set<number>();
+  const waits: { from: PastEvent; to: PastEvent }[] = [];
+  const earlier = new Set<EventNumber>();
+  const open = [event];
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    if (found.has(next)) continue;
+    const e = known.get(next);
+    if (e === undefined) {
+      if (next < first) earlier.add(next);
+      continue;
+    }
+    found.add(next);
+    if (e.flight !== undefined && drawn.has(e.flight)) ways.add(e.flight);
+    for (const cause of e.because) {
+      open.push(cause);
+      const from = known.get(cause);
+      if (from !== undefined && from.actor === e.actor) waits.push({ from, to: e });
+    }
+  }
+  return { events: found, flights: ways, waits, earlier: [...earlier].sort((a, b) => a - b) };
+}
+
+/** A message with everything that it follows from; one that was sent before the stretch stands for itself. */
+export function becauseOfFlight(s: Pick<SpaceTime, 'events' | 'flights' | 'first'>, flight: PastFlight): Because {
+  const past = flight.sentBy === null ? NO_PAST : becauseOf(s, flight.sentBy);
+  const end = flight.endedBy === null ? [] : [flight.endedBy];
+  return { ...past, events: new Set([...past.events, ...end]), flights: new Set([...past.flights, flight.id]) };
+}
+
+// What is lit in the space–time diagram: the causal past of what is selected, the way of the command that is pointed at, a selected slot. What is
+// not lit steps back.
+
+/** What is selected or pointed at, in all views. */
+export interface Chosen {
+  readonly event: EventNumber | null;
+  readonly flight: number | null;
+  readonly slot: Slot | null;
+  readonly node: NodeId | null;
+  /** `c1#7`, or ''. */
+  readonly command: string;
+}
+
+export interface Lit {
+  /** Whether anything is: then all else steps back. */
+  readonly any: boolean;
+  readonly flights: ReadonlySet<number>;
+  readonly events: ReadonlySet<EventNumber>;
+  readonly waits: Because['waits'];
+  readonly earlier: Because['earlier'];
+}
+
+export const NOTHING_LIT: Lit = { any: false, ...NO_PAST };
+
+export function litOf(s: SpaceTime, chosen: Chosen): Lit {
+  const past = pastOf(s, chosen);
+  if (past !== null) return { any: true, ...past };
+  const { command, slot } = chosen;
+  if (command === '' && slot === null) return NOTHING_LIT;
+  const flights = s.flights.filter((f) => (command === '' ? f.slot === slot && f.shape === 'phase2' : f.command === command));
+  const events = s.events.filter((e) => (command === '' ? e.learned?.some((l) => l.slot === slot) === true : e.command === command));
+  if (flights.length === 0 && events.length === 0) return NOTHING_LIT;
+  return { any: true, ...NO_PAST, flights: new Set(flights.map((f) => f.id)), events: new Set(events.map((e) => e.event)) };
+}
+
+// What is pointed at in passing does not hide what is selected; a selection that is out of sight lights nothing.
+function pastOf(s: SpaceTime, { event, flight }: Chosen): Because | null {
+  if (event !== null && event >= s.first && event < s.end) return becauseOf(s, event);
+  const found = flight === null ? undefined : s.flights.find((f) => f.id === flight);
+  return found === undefined ? null : becauseOfFlight(s, found);
+}

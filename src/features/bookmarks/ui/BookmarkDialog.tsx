@@ -1,0 +1,90 @@
+// The words of one bookmark. It is there already, and what is typed is kept as it is typed: closing the dialog loses nothing.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/words.ts';
+import { useState } from 'react';
+import { ClipboardPen, Trash2 } from 'lucide-react';
+import { keepBookmark, removeBookmark, useEdited, type Words as Typed } from '../../../ui/state/bookmarks.ts';
+import { closeDialog, openDialog } from '../../../ui/state/choices.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
+import { QuestionFields } from './QuestionFields.tsx';
+import { useTyped } from './use-typed.ts';
+
+const find = (branch: number, event: number): BookmarkFrame | undefined =>
+  useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
+
+export function BookmarkDialog() {
+  const place = useEdited((e) => e.place);
+  const there = useRunState((s) => s.run?.bookmarks.find((b) => b.branch === place?.branch && b.event === place.event));
+  return there === undefined ? null : <Words key={`${there.branch} ${there.event}`} bookmark={there} />;
+}
+
+function Words({ bookmark }: { readonly bookmark: BookmarkFrame }) {
+  const { branch, event, at } = bookmark;
+  const [typed, setTyped] = useState<Typed>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
+  const earlier = useRunState((s) => s.earlierEngine !== null);
+  const keepNow = useTyped(typed, (words) => {
+    const now = find(branch, event);
+    if (now !== undefined) void keepBookmark(now, words);
+  });
+  const done = (): void => {
+    keepNow();
+    closeDialog();
+  };
+  return (
+    <Dialog
+      open
+      onClose={done}
+      title="Bookmark"
+      text={`At ${formatTime(at)} ms, after ${plural(event, 'event')}. What is written here is shown whenever this moment is, and is saved with the run. In a lecture the class reads the title and the question; the text is for you.`}
+      actions={
+        <>
+          <Button icon={Trash2} look="danger" onClick={() => void removeBookmark(bookmark)}>
+            Remove it
+          </Button>
+          <Button
+            icon={ClipboardPen}
+            tooltip="This question for students, with goals that Synod checks"
+            onClick={() => {
+              keepNow();
+              openDialog('assign');
+            }}
+          >
+            Make an assignment
+          </Button>
+          <Button look="primary" onClick={done}>
+            Done
+          </Button>
+        </>
+      }
+    >
+      <TextField
+        label="Title"
+        title="In a lecture, the sentence that the class reads"
+        maxLength={120}
+        value={typed.title}
+        data-first
+        onFocus={(e) => e.currentTarget.select()}
+        onChange={(e) => setTyped({ ...typed, title: e.target.value })}
+        onKeyDown={(e) => {
+          if (e.key === 'Enter') done();
+        }}
+      />
+      <TextArea
+        label="Text"
+        rows={5}
+        maxLength={2_000}
+        placeholder="What to see here. In a lecture, only you read this."
+        value={typed.text}
+        onChange={(e) => setTyped({ ...typed, text: e.target.value })}
+        onKeyDown={(e) => {
+          if (e.key === 'Enter' && (e.ctrlKey || e.metaKey)) done();
+        }}
+      />
+      {!earlier && <QuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
+    </Dialog>
+  );
+}

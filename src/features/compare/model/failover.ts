@@ -1,0 +1,43 @@
+// What follows when the leader crashes under load.
+import type { Micros, Slot } from '../../../base/units.ts';
+import type { Config } from '../../../core/sim/config.ts';
+import type { MeasuredRun } from './comparison.ts';
+import { noStableLeader, Trial } from './trial.ts';
+
+export interface Failover {
+  /** From the crash until another node leads, and until a client has an answer after that. */
+  readonly electionMicros: Micros;
+  readonly downMicros: Micros;
+  /** Entries of the old leader that the new one proposed again (Multi-Paxos), or copied to a follower that lacked them (Raft). */
+  readonly repaired: number;
+  /** In gaps (Multi-Paxos), or at the start of the term (Raft). */
+  readonly noOps: number;
+  readonly run: MeasuredRun;
+}
+
+export const FAILOVER_CLIENTS = 8;
+const MAX_TIMEOUTS = 200;
+
+export function measureFailover(cluster: Config, title: string): Failover {
+  const trial = new Trial({ ...cluster, clients: FAILOVER_CLIENTS });
+  trial.apply({ kind: 'crash', node: trial.warmUp() });
+  const crashedAt = trial.now;
+  const repaired = new Set<Slot>();
+  const seen = { electionMicros: 0, downMicros: 0, noOps: 0 };
+  let newTerm = Infinity;
+  for (let waited = 0; seen.downMicros === 0; waited += 5) {
+    if (waited >= MAX_TIMEOUTS) throw noStableLeader();
+    trial.run(5, (r) => {
+      if (r.notes.some((n) => n.kind === 'lead')) seen.electionMicros ||= r.at - crashedAt;
+      if (seen.electionMicros === 0) return;
+      if (r.worldNotes.some((n) => n.kind === 'answered')) seen.downMicros ||= r.at - crashedAt;
+      for (const n of r.notes) {
+        if (n.kind === 'lead' && 'term' in n) newTerm = Math.min(newTerm, n.term);
+        if (n.kind === 'propose' && n.why === 'adopted') repaired.add(n.slot);
+        if (n.kind === 'append' && n.why === 'copied' && n.term < newTerm) repaired.add(n.index);
+        if ((n.kind === 'propose' && n.why === 'filled') || (n.kind === 'append' && n.why === 'first')) seen.noOps++;
+      }
+    });
+  }
+  return { ...seen, repaired: repaired.size, run: trial.asRun(title) };
+}

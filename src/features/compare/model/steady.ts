@@ -1,0 +1,76 @@
+// What a command costs under a leader that stays: one client in each region that has clients.
+import type { Micros, NodeId, Slot } from '../../../base/units.ts';
+import { initialMembers, type Config } from '../../../core/sim/config.ts';
+import { classOf } from '../../../core/metrics/message-class.ts';
+import { hasRegions, linkDelay, placementOf, regionOf } from '../../../core/sim/regions.ts';
+import type { MeasuredRun } from './comparison.ts';
+import { meanOf, noStableLeader, Trial } from './trial.ts';
+
+/** Means over the run. */
+export interface Steady {
+  /** Between nodes, for each command: entries and their acknowledgements. */
+  readonly messages: number;
+  /** All other messages between nodes. */
+  readonly othersPerSecond: number;
+  /** At the leader, from proposing an entry to applying it. */
+  readonly commitMicros: Micros;
+  /** The same in round trips to the nearest majority. */
+  readonly roundTrips: number;
+  /** From request to answer, in the order of `clientRegionsOf`. */
+  readonly latencyMicros: readonly Micros[];
+  readonly run: MeasuredRun;
+}
+
+const MEASURED_TIMEOUTS = 20;
+
+/** A world without regions has one, without a name. */
+export const clientRegionsOf = (cluster: Config): readonly string[] =>
+  hasRegions(cluster) ? [...new Set(placementOf(cluster).clients)] : [''];
+
+export function measureSteady(cluster: Config, leader: NodeId, title: string): Steady {
+  const regions = clientRegionsOf(cluster);
+  const config = {
+    ...cluster,
+    preferredLeader: leader,
+    clients: regions.length,
+    ...(hasRegions(cluster) && { clientRegions: regions.join() }),
+  };
+  const trial = new Trial(config);
+  trial.apply({ kind: 'campaign', node: leader });
+  trial.warmUp();
+  const from = trial.now;
+  const proposedAt = new Map<Slot, Micros>();
+  const commits: Micros[] = [];
+  const latencies = regions.map((): Micros[] => []);
+  const sent = { commands: 0, others: 0 };
+  trial.run(MEASURED_TIMEOUTS, (r) => {
+    for (const flight of r.sent) {
+      const kind = classOf(flight, r);
+      if (kind !== null && kind !== 'client') sent[kind === 'phase2' ? 'commands' : 'others']++;
+    }
+    for (const n of r.notes) {
+      if (n.kind === 'lead') throw noStableLeader();
+      if (r.actor !== leader) continue;
+      if (n.kind === 'propose') proposedAt.set(n.slot, r.at);
+      if (n.kind === 'append') proposedAt.set(n.index, r.at);
+      if (n.kind === 'apply' && proposedAt.has(n.slot)) commits.push(r.at - proposedAt.get(n.slot)!);
+    }
+    for (const n of r.worldNotes)
+      if (n.kind === 'answered') latencies[hasRegions(config) ? regions.indexOf(regionOf(config, n.client)) : 0]!.push(n.afterMicros);
+  });
+  if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeader();
+  const commitMicros = meanOf(commits, Number);
+  return {
+    messages: sent.commands / proposedAt.size,
+    othersPerSecond: (sent.others * 1_000_000) / (trial.now - from),
+    commitMicros,
+    roundTrips: commitMicros / majorityRoundTrip(config, leader),
+    latencyMicros: latencies.map((times) => meanOf(times, Number)),
+    run: trial.asRun(title),
+  };
+}
+
+function majorityRoundTrip(config: Config, leader: NodeId): Micros {
+  const delays = initialMembers(config.nodes).map((node) => (node === leader ? 0 : linkDelay(config, leader, node)));
+  return 2 * delays.sort((a, b) => a - b)[config.nodes >> 1]!;
+}

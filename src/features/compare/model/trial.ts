@@ -1,0 +1,91 @@
+// One measured run. It remembers what was done to it, so that it can be opened again as a scenario.
+import type { Micros, NodeId } from '../../../base/units.ts';
+import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
+import { printMicros } from '../../../core/scenario/words.ts';
+import type { Config } from '../../../core/sim/config.ts';
+import type { AnyRecord } from '../../../core/sim/events.ts';
+import type { Input } from '../../../core/sim/inputs.ts';
+import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
+import type { MeasuredRun } from './comparison.ts';
+
+/** The settings allow no measurement; the message tells a person why. */
+export class Unmeasurable extends Error {}
+
+/** Yields after each run. */
+export type Measuring<T> = Generator<void, T>;
+
+const MAX_EVENTS = 300_000;
+const WARM_UP_TIMEOUTS = 8;
+
+export class Trial {
+  readonly world: AnyWorld;
+  /** How far it has run. The world's last event may be earlier. */
+  now: Micros = 0;
+  private readonly lines: string[];
+  private measuredFrom: Micros = 0;
+
+  /** Clients only write. Their think time follows the time-out, so that a fast network does not multiply the events. */
+  constructor(cluster: Config) {
+    const config = { ...cluster, checkpointEvery: 0, readPercent: 0, thinkMicros: Math.round(cluster.electionTimeoutMicros / 10) };
+    this.world = makeAnyWorld({ config });
+    this.lines = [printCluster(config)];
+  }
+
+  /** Runs for so many election time-outs. */
+  run(timeouts: number, see?: (record: AnyRecord) => void): void {
+    const { world } = this;
+    const span = Math.round(timeouts * world.config.electionTimeoutMicros);
+    this.now += span;
+    this.lines.push(`run ${printMicros(span)}`);
+    while ((world.nextAt() ?? Infinity) <= this.now) {
+      if (world.events > MAX_EVENTS) throw new Unmeasurable('These settings make too many events. Try fewer heartbeats.');
+      const record = world.step()!;
+      see?.(record);
+    }
+  }
+
+  apply(...inputs: readonly Input[]): void {
+    for (const input of inputs) {
+      this.world.apply(input, this.now);
+      this.lines.push(printInput(input)!);
+    }
+  }
+
+  /** Runs until the cluster has settled; returns its leader. */
+  warmUp(): NodeId {
+    // BLE works in rounds of one time-out. The seeds spread the fault that follows evenly over a round.
+    this.run(WARM_UP_TIMEOUTS + ((this.world.config.seed * 61) % 100) / 100);
+    if (this.leader() === null) this.run(2 * WARM_UP_TIMEOUTS);
+    const leader = this.leader();
+    if (leader === null) throw noStableLeader();
+    this.measuredFrom = this.now;
+    return leader;
+  }
+
+  asRun(what: string): MeasuredRun {
+    const title = `${what}, seed ${this.world.config.seed}`;
+    return { title, scenario: [`title ${title}`, ...this.lines, ''].join('\n'), at: this.measuredFrom };
+  }
+
+  /** Null unless exactly one node leads, the preferred one if there is one. */
+  private leader(): NodeId | null {
+    const { nodes, rules, config } = this.world;
+    const [leader, rival] = nodes.filter((n) => rules.reign(n.node) > 0);
+    return leader !== undefined && rival === undefined && [0, leader.id].includes(config.preferredLeader) ? leader.id : null;
+  }
+}
+
+export const noStableLeader = (): Unmeasurable =>
+  new Unmeasurable('With these settings no leader stays long enough. Try a longer election time-out, or shorter delays.');
+
+export function* forSeeds<T>(config: Config, seeds: number, measure: (config: Config) => T): Measuring<readonly T[]> {
+  const results: T[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    results.push(measure({ ...config, seed }));
+    yield;
+  }
+  return results;
+}
+
+export const meanOf = <T>(items: readonly T[], of: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + of(item), 0) / items.length;

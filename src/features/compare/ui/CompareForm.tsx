@@ -1,0 +1,51 @@
+// The cluster and the seeds of a comparison. Every change is measured at once.
+import { clusterOf, MAX_SEEDS, standardComparison, type Comparison } from '../model/comparison.ts';
+import type { Config } from '../../../core/sim/config.ts';
+import { deployedIn } from '../../../core/sim/deployments.ts';
+import { hasRegions, placementOf } from '../../../core/sim/regions.ts';
+import { startComparison } from '../state/protocol-comparison.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { NumberField } from '../../../ui/kit/Field.tsx';
+import { RegionEditor } from '../../../ui/panels/regions/RegionEditor.tsx';
+
+export function CompareForm({ comparison }: { readonly comparison: Comparison }) {
+  const { topic, cluster, seeds } = comparison;
+  const run = useRunState((s) => s.frame?.config);
+  const measure = (config: Partial<Config>): void => startComparison({ ...comparison, cluster: clusterOf(config) });
+  // A ready set begins anew: one node in each region, and time-outs for its own distances.
+  const choosePreset = (regions: string): void => {
+    const preset = deployedIn(regions);
+    measure(hasRegions(preset) ? { ...preset, nodes: placementOf(preset).nodes.length } : {});
+  };
+  return (
+    <div className="protocols-form" role="group" aria-label="What is measured">
+      {topic !== 'outages' && (
+        <>
+          <RegionEditor
+            config={{ ...cluster, clients: placementOf(cluster).clients.length }}
+            required={topic === 'leader'}
+            disabled={false}
+            onPreset={choosePreset}
+            onChange={(change) => measure({ ...cluster, ...change })}
+          />
+          <NumberField label="Nodes" value={cluster.nodes} min={3} max={9} onCommit={(nodes) => measure({ ...cluster, nodes })} />
+        </>
+      )}
+      <NumberField
+        label="Seeds"
+        value={seeds}
+        min={1}
+        max={MAX_SEEDS}
+        sentence="Each case runs once for each seed. Press ▷ in a table to watch one of its runs."
+        onCommit={(n) => startComparison({ ...comparison, seeds: n })}
+      />
+      {run !== undefined && (topic === 'costs' || (topic === 'leader' && hasRegions(run))) && (
+        <Button tooltip="Its nodes, regions, delays, sync time and time-outs" onClick={() => measure(run)}>
+          Use the cluster of this run
+        </Button>
+      )}
+      <Button onClick={() => startComparison(standardComparison(topic))}>Reset</Button>
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+// One table of a report. A cell that has a run opens it.
+import { Play } from 'lucide-react';
+import type { Cell, Table } from '../model/comparison.ts';
+import { openBefore } from '../../../ui/state/files.ts';
+import { IconButton } from '../../../ui/kit/Button.tsx';
+
+export function ReportTable({ table: { title, head, rows } }: { readonly table: Table }) {
+  // The roles are spelt out because a phone shows the rows as cards.
+  return (
+    <table className="protocols-table" role="table" data-wordy={head.length <= 4 || undefined}>
+      <caption>{title}</caption>
+      <thead role="rowgroup">
+        <tr role="row">
+          {head.map((name) => (
+            <th key={name} scope="col" role="columnheader">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody role="rowgroup">
+        {rows.map(([first, ...cells]) => (
+          <tr key={first!.text} role="row">
+            <th scope="row" role="rowheader">
+              <Content cell={first!} />
+            </th>
+            {cells.map((cell, i) => (
+              <td key={i} role="cell" data-column={head[i + 1]}>
+                <Content cell={cell} />
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Content({ cell: { text, details = [], tone, run } }: { readonly cell: Cell }) {
+  return (
+    <>
+      <span className="protocols-cell" data-tone={tone}>
+        {text}
+        {run !== undefined && (
+          <IconButton
+            icon={Play}
+            size="sm"
+            look="quiet"
+            label={`Open the run “${run.title}”`}
+            onClick={() => void openBefore(run.title, run.scenario, run.at)}
+          />
+        )}
+      </span>
+      {details.map((line) => (
+        <small key={line}>{line}</small>
+      ))}
+    </>
+  );
+}

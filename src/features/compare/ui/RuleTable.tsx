@@ -1,0 +1,77 @@
+// The rules of Multi-Paxos beside those of Raft, with figures where the run shown is Multi-Paxos. A table in the markup at every width; on a narrow page
+// its rows stand as cards, by style alone, and keep their roles.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/words.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { measuredOf, type Measured } from './measured.ts';
+import { TOPICS, type Topic } from './paper.ts';
+import './raft.css';
+
+export function RuleTable() {
+  const frame = useRunState((s) => s.frame);
+  const paxos = frame?.config.protocol === 'raft' ? null : frame;
+  return (
+    <>
+      <h3>Rules that differ</h3>
+      {paxos !== null && (
+        <p className="raft-when">
+          The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {plural(paxos.event, 'event')}.
+        </p>
+      )}
+      <Table measured={paxos === null ? null : measuredOf(paxos)} />
+      <p className="raft-source">
+        Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Rules such
+        as L3 are those of this laboratory’s own list.
+      </p>
+    </>
+  );
+}
+
+function Table({ measured }: { readonly measured: ReturnType<typeof measuredOf> | null }) {
+  return (
+    <table className="raft" role="table">
+      <caption className="unseen">Rules that differ</caption>
+      <thead role="rowgroup">
+        <tr role="row">
+          <th scope="col" role="columnheader">
+            What
+          </th>
+          <th scope="col" role="columnheader">
+            Multi-Paxos
+          </th>
+          <th scope="col" role="columnheader">
+            Raft
+          </th>
+        </tr>
+      </thead>
+      <tbody role="rowgroup">
+        {TOPICS.map((topic) => (
+          <Row key={topic.name} topic={topic} measured={measured?.[topic.name]} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Row({ topic, measured }: { readonly topic: Topic; readonly measured: Measured | undefined }) {
+  return (
+    <tr role="row" data-topic={topic.name}>
+      <th scope="row" role="rowheader">
+        {topic.title}
+      </th>
+      <td role="cell" data-column="Multi-Paxos">
+        <p>{topic.here}</p>
+        {measured !== undefined && (
+          <p className="raft-figure" data-seen={measured.figure !== null || undefined}>
+            <b>{measured.figure ?? 'Not seen yet.'} </b>
+            <span>{measured.says}</span>
+          </p>
+        )}
+      </td>
+      <td role="cell" data-column="Raft">
+        <p>{topic.raft}</p>
+        <p className="raft-rule">{topic.source}</p>
+      </td>
+    </tr>
+  );
+}

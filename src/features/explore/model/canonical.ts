@@ -1,0 +1,42 @@
+// Equal states have equal texts, however they came about: the order in which a map was filled, or a copy of a value, leaves no trace. It
+// walks whatever it is given, so that a new field of a node counts from the day on which it is there.
+import { Chunked } from '../../../base/chunked.ts';
+
+/** `skip`: names of fields that say nothing about what can still happen. */
+export function canonical(value: unknown, skip: ReadonlySet<string>): string {
+  switch (typeof value) {
+    case 'string':
+      return JSON.stringify(value);
+    case 'object':
+      return value === null ? '~' : canonicalObject(value, skip);
+    case 'undefined':
+      return '';
+    default:
+      return String(value);
+  }
+}
+
+function canonicalObject(value: object, skip: ReadonlySet<string>): string {
+  if (Array.isArray(value)) return `[${value.map((item) => canonical(item, skip)).join()}]`;
+  if (value instanceof Map) return `{${sorted([...value].map(([k, v]) => `${canonical(k, skip)}:${canonical(v, skip)}`))}}`;
+  if (value instanceof Set) return `<${sorted([...value].map((item) => canonical(item, skip)))}>`;
+  if (value instanceof Chunked) return canonicalChunked(value, skip);
+  let text = '(';
+  for (const name of Object.keys(value).sort()) {
+    if (skip.has(name)) continue;
+    const field = (value as Readonly<Record<string, unknown>>)[name];
+    if (field !== undefined) text += `${name}=${canonical(field, skip)};`;
+  }
+  return `${text})`;
+}
+
+const sorted = (texts: string[]): string => texts.sort().join();
+
+function canonicalChunked(list: Chunked<unknown>, skip: ReadonlySet<string>): string {
+  let text = '';
+  for (let i = 0; i < list.length; i++) {
+    const item = list.get(i);
+    if (item !== undefined) text += `${i}:${canonical(item, skip)};`;
+  }
+  return `[${text}${list.length}]`;
+}

@@ -1,0 +1,170 @@
+// One act of one node, or of the clients, done by the real engine in a world where nothing else happens: the node as it was goes in; the node as it
+// is, the messages that left, and the events for the checks come out. Time stands still there, so all of it follows from the node and the act.
+import { assert } from '../../../base/assert.ts';
+import type { EventNumber, Micros } from '../../../base/units.ts';
+import { Agenda, RANK } from '../../../core/sim/agenda.ts';
+import { cloneSession, type SimSession } from '../../../core/sim/clients.ts';
+import type { Config } from '../../../core/sim/config.ts';
+import type { AnyRecord, AnyFlight } from '../../../core/sim/events.ts';
+import { cloneSimNode, type AnyNode } from '../../../core/sim/sim-node.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+import type { AnyProtocol } from '../../../core/sim/protocol.ts';
+import type { ClientAct, Letter, NodeAct } from './acts.ts';
+import { explorableOf } from '../../../core/search/explorable.ts';
+
+/** An event, and the node that acted as the event left it; null: a client acted. */
+export interface Seen {
+  readonly record: AnyRecord;
+  readonly after: AnyNode | null;
+}
+
+/** What came of an act. */
+export interface Done<T> {
+  readonly after: T;
+  readonly sent: readonly Letter[];
+  readonly seen: readonly Seen[];
+}
+
+/** What takes time only, and what chance decides: when things happen is the explorer’s to choose. */
+const CALM: Partial<Config> = {
+  lossPpm: 0,
+  duplicatePpm: 0,
+  byHand: false,
+  bandwidthKibPerSecond: 0,
+  cardKibPerSecond: 0,
+  diskKibPerSecond: 0,
+  replayMicros: 0,
+  receiveMicros: 0,
+  sendMicros: 0,
+  groupMicros: 0,
+  stallPpm: 0,
+  clients: 0,
+};
+
+/** Owned. */
+export class Rig {
+  readonly world: AnyWorld;
+  private readonly event: EventNumber;
+  private readonly start: Micros;
+  /** How long a wait takes. */
+  private readonly step: Micros;
+
+  constructor(start: AnyWorld) {
+    this.world = start.clone();
+    this.world.config = { ...start.config, ...CALM };
+    this.event = start.events;
+    this.start = start.now;
+    this.step = halfLease(start.header.config);
+  }
+
+  onNode(before: AnyNode, act: NodeAct, waits: number): Done<AnyNode> {
+    const { world } = this;
+    const n = cloneSimNode(world.rules, before);
+    explorableOf(world).age?.(n.node, act.kind === 'timer' ? act.timer : null);
+    this.begin(waits);
+    world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
+    const seen: Seen[] = [];
+    const saw = (record: AnyRecord | null): void => {
+      assert(record !== null, 'an act is an event', { act: act.kind });
+      seen.push({ record, after: settled(cloneSimNode(world.rules, n)) });
+      world.events = this.event;
+    };
+    if (act.kind === 'deliver') this.arrive(act.letter);
+    else if (act.kind === 'sync') n.syncTag = this.schedule(RANK.sync, { kind: 'sync', node: n.id });
+    else if (act.kind === 'timer') this.fire(n, act.timer);
+    else saw(world.apply(act, world.now));
+    if (seen.length === 0) saw(world.step());
+    while (this.goesOnAtOnce()) saw(world.step());
+    explorableOf(world).age?.(n.node, null); // so that equal states look equal
+    return { after: settled(n), sent: lettersIn(seen), seen };
+  }
+
+  onClients(before: readonly SimSession[], act: ClientAct, waits: number): Done<readonly SimSession[]> {
+    const { world } = this;
+    this.begin(waits);
+    world.sessions = before.map(cloneSession);
+    const record = this.clientsAct(act);
+    assert(record !== null, 'an act is an event', { act: act.kind });
+    const seen = [{ record, after: null }];
+    return { after: world.sessions.map(settledSession), sent: lettersIn(seen), seen };
+  }
+
+  private clientsAct(act: ClientAct): AnyRecord | null {
+    const { world } = this;
+    if (act.kind === 'command') return world.apply({ kind: 'command', operation: newCommand(act.nth), to: act.to }, world.now);
+    if (act.kind === 'deliver') this.arrive(act.letter);
+    else world.session(act.session)!.timer = this.schedule(RANK.other, { kind: 'client', session: act.session, what: 'timeout' });
+    return world.step();
+  }
+
+  private begin(waits: number): void {
+    this.world.agenda = new Agenda<AnyProtocol>();
+    this.world.events = this.event;
+    this.world.now = this.start + waits * this.step;
+  }
+
+  private schedule(rank: number, what: Parameters<Agenda<AnyProtocol>['schedule']>[3]): number {
+    const { agenda, now, events } = this.world;
+    return agenda.schedule(now, rank, events, what);
+  }
+
+  private arrive({ from, to, message }: Letter): void {
+    const { now, events } = this.world;
+    const flight: AnyFlight = {
+      id: 0,
+      from,
+      to,
+      message,
+      sentAt: now,
+      endsAt: now,
+      arrivesAt: now,
+      fate: 'arrive',
+      sentBy: events,
+    };
+    this.schedule(RANK.other, { kind: 'deliver', flight });
+  }
+
+  private fire(n: AnyNode, timer: AnyProtocol['timer']): void {
+    const { now, events } = this.world;
+    const tag = this.schedule(RANK.other, { kind: 'timer', node: n.id, timer });
+    n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
+  }
+
+  // What a sync releases to its own node comes before everything else in that instant.
+  private goesOnAtOnce(): boolean {
+    return isToItself(this.world);
+  }
+}
+
+/** Whether the next event is a message that a sync released to its own node, in this very instant. */
+export function isToItself(world: AnyWorld): boolean {
+  const next = world.agenda.peek();
+  return next !== undefined && next.at === world.now && next.what.kind === 'deliver' && next.what.flight.from === next.what.flight.to;
+}
+
+/** The nth new command: each writes a value of its own. */
+export const newCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
+
+/** Half of the longest lease there is; 1 µs where there is none. */
+export const halfLease = (c: Config): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
+
+const lettersIn = (seen: readonly Seen[]): Letter[] =>
+  seen.flatMap(({ record }) =>
+    record.sent.filter((f) => f.from !== f.to && f.fate === 'arrive').map(({ from, to, message }) => ({ from, to, message })),
+  );
+
+const SET = { setAt: 0, dueAt: 0, cause: 0, tag: -1, queuedAt: 0 };
+
+/** The node without times: which of its timers are set stays, when they are due goes. */
+export function settled(n: AnyNode): AnyNode {
+  for (const name of n.timers.keys()) n.timers.set(name, SET);
+  if (n.disk.sync !== null) n.disk.sync = { ...n.disk.sync, began: 0, dueAt: 0, cause: 0 };
+  n.disk.groupDueAt = null;
+  n.disk.stall = 0;
+  n.busyUntil = n.readyAt = 0;
+  n.inbox = []; // what waited for the processor is under way
+  n.syncTag = n.groupTag = n.wakeTag = -1;
+  return n;
+}
+
+export const settledSession = (s: SimSession): SimSession => ({ ...s, since: 0, timer: -1, last: s.last && { ...s.last, afterMicros: 0 } });

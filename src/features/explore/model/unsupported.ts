@@ -1,0 +1,12 @@
+// What the explorer refuses in Multi-Paxos: rules that live on timers and acknowledgements of heartbeats, which it leaves out. Its "complete" would be wrong.
+import { isPaxos, type AnyWorld } from '../../../core/sim/world.ts';
+
+/** Null: the moment can be explored. */
+export function whyUnsupported(world: AnyWorld): string | null {
+  if (!isPaxos(world)) return null;
+  const { config, nodes } = world;
+  if (config.election === 'ble') return 'Ballot leader election cannot be explored: its rounds depend on time. Use another election mode.';
+  if (config.preferredLeader !== 0) return 'A run with a preferred leader cannot be explored. Set the preferred leader to none first.';
+  const transfers = nodes.some((n) => n.status !== 'crashed' && (n.node.leadership?.transfer ?? null) !== null);
+  return transfers ? 'A leadership transfer is under way. Go on until the leader has stepped down, and explore from there.' : null;
+}

@@ -1,0 +1,39 @@
+// What can still happen from the moment shown: what else may come, how far the exploration is, and what it found, each with a history to be played.
+// The exploration itself is a worker's (features/explore/state/exploring.ts).
+import { Link } from 'lucide-react';
+import { useExploring } from '../state/exploring.ts';
+import { copyExplorationLink } from '../../compare/state/measurement-links.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { MoveToToday } from '../../../ui/panels/start/MoveToToday.tsx';
+import { ExploreForm } from './ExploreForm.tsx';
+import { Futures } from './Futures.tsx';
+import { sayStage } from './explore-words.ts';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { Button } from '../../../ui/kit/Button.tsx';
+import './explore.css';
+
+export function ExploreDrawer() {
+  const exploring = useExploring();
+  const earlier = useRunState((s) => s.earlierEngine);
+  // Every order is tried by today’s rules.
+  if (earlier !== null) return <MoveToToday version={earlier} />;
+  return (
+    <div className="explore">
+      <ExploreForm exploring={exploring} />
+      <Status className="unseen">{sayStage(exploring)}</Status>
+      {exploring.stage === 'failed' && (
+        <p className="explore-failed" role="alert">
+          {exploring.error}
+        </p>
+      )}
+      {exploring.from !== null && exploring.frame !== null && (
+        <Futures from={exploring.from} frame={exploring.frame} asked={exploring.ask} />
+      )}
+      {exploring.stage === 'done' && (
+        <Button icon={Link} onClick={() => void copyExplorationLink(exploring.explored!)}>
+          Copy a link to this exploration
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,160 @@
+// What the exporting worker makes, as far as it needs no browser: the run followed, films frame by frame, a ZIP of pictures, lists, texts.
+import { strFromU8, strToU8, unzipSync, unzlibSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { WORLDS } from '../../../core/scenario/worlds.ts';
+import { EXPORTS } from '../../../core/trace/exports/exports.ts';
+import type { Say, Source } from '../../../runtime/engines/engine.ts';
+import { writeTrace } from '../../../core/trace/trace-file.ts';
+import { momentOf, movingPictures } from '../model/film.ts';
+import { COLOURS } from '../../../core/view/picture/colours.ts';
+import type { TextJob } from './export-protocol.ts';
+import { write } from '../../../runtime/traces/write.ts';
+import { walk as walkOf } from '../../../runtime/traces/walk.ts';
+import { framesOf } from './film-job.ts';
+import { paletteOf } from './gif.ts';
+import { indexHtml, indexMarkdown } from './index-pages.ts';
+import { PdfFile } from './pdf.ts';
+import { slidesJob } from './slides-job.ts';
+import { textJob, type Made } from './text-job.ts';
+
+const quiet = (): void => undefined;
+const LOOK = { theme: 'light', log: true } as const;
+
+function traceOf(world: string): Source {
+  const opened = openScenario(WORLDS.find((w) => w.id === world)!.text);
+  if (!opened.ok) throw new Error(opened.error);
+  const { title, header, journal, startEvent } = opened.value;
+  const branch = { id: 0, name: 'First run', parent: null, forkEvent: 0, tip: startEvent };
+  const written = { author: '', notes: '', bookmarks: [] };
+  const text = writeTrace({ title, ...written, header, branches: [branch], journal: new Map([[0, journal]]), current: 0 }, new Map());
+  return { name: world, text };
+}
+
+describe('a film', () => {
+  it('shows at each of its moments what has happened by then, and nothing that has not', () => {
+    const walk = walkOf(traceOf('leader-dies'));
+    walk.to(60, quiet);
+    const ahead = walk.fork();
+    ahead.to(120, quiet);
+    const plan = { from: walk.at, to: ahead.at, speed: 0.05, fps: 24 };
+    const frames = [...framesOf(walk, plan)];
+    expect(frames.length).toBe(movingPictures(plan));
+    frames.forEach(({ frame, t }, k) => {
+      expect(t).toBe(momentOf(plan, k));
+      expect(frame.at).toBeLessThanOrEqual(t);
+      expect(frame.nextAt ?? Infinity).toBeGreaterThan(t);
+    });
+    expect(frames.at(-1)!.frame.event).toBeGreaterThanOrEqual(120);
+    expect(frames.at(-1)!.frame.sentence).toMatch(/^[\d,]+\.\d{3} ms: /);
+  });
+
+  it('leaves the walk that looked ahead where it was', () => {
+    const walk = walkOf(traceOf('calm'));
+    walk.to(10, quiet);
+    walk.fork().to(40, quiet);
+    expect(walk.event).toBe(10);
+  });
+});
+
+describe('a PDF of slides', () => {
+  const picture = (width: number, height: number): ImageData =>
+    ({ width, height, data: new Uint8ClampedArray(width * height * 4).map((_, i) => (i * 7) % 256) }) as ImageData;
+
+  it('has a page for each slide, its title as text, and a list of where each object begins', async () => {
+    const pdf = new PdfFile('Führung) >> “n1”');
+    for (const width of [4, 6]) pdf.add(picture(width, 3), 1280, 720);
+    const text = strFromU8(new Uint8Array(await pdf.end().arrayBuffer()), true);
+    expect(text).toContain('/Count 2');
+    expect(text).toContain('/Title <FEFF004600fc');
+    expect(text).not.toContain('hrung');
+    const list = text.slice(Number(/startxref\n(\d+)\n%%EOF\n$/.exec(text)![1]));
+    const begins = [...list.matchAll(/^(\d{10}) 00000 n $/gm)].map((m) => Number(m[1]));
+    expect(begins).toHaveLength(9);
+    begins.forEach((at, i) => expect(text.slice(at)).toMatch(new RegExp(`^${i + 1} 0 obj\\n`)));
+    const [, length, after] = /\/Width 6 .*?\/Length (\d+) >>\nstream\n([^]*)/.exec(text)!;
+    expect(unzlibSync(strToU8(after!.slice(0, Number(length)), true))).toEqual(
+      new Uint8Array([...picture(6, 3).data].filter((_, i) => i % 4 !== 3)),
+    );
+  });
+});
+
+describe('a picture for each message', () => {
+  const job = { kind: 'slides', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...LOOK } as const;
+
+  it('is a ZIP of numbered pictures and two lists, the same whenever it is made', { tags: ['slow'] }, async () => {
+    const trace = traceOf('leader-dies');
+    const make = async (): Promise<Uint8Array> =>
+      new Uint8Array(await (await slidesJob(job, 'A <run>', walkOf(trace), quiet)).file.arrayBuffer());
+    const first = await make();
+    expect(await make()).toEqual(first);
+    const files = unzipSync(first);
+    const pictures = Object.keys(files).filter((n) => n.endsWith('.svg'));
+    expect(pictures.length).toBeGreaterThan(5);
+    expect(pictures.map((n) => Number(n.split('-')[0]))).toEqual(pictures.map((_, i) => i + 1));
+    expect(strFromU8(files['index.html']!)).toContain('<h1>A &lt;run&gt;</h1>');
+    expect(strFromU8(files['index.md']!)).toContain('# A \\<run\\>');
+  });
+
+  it('has more where sending counts, and none where nothing arrives', async () => {
+    const trace = traceOf('leader-dies');
+    const noteOf = async (messages: 'arrive' | 'all'): Promise<number> =>
+      Number.parseInt((await slidesJob({ ...job, messages }, '', walkOf(trace), quiet)).note, 10);
+    expect(await noteOf('all')).toBeGreaterThan(await noteOf('arrive'));
+    await expect(slidesJob({ ...job, from: 30, to: 30 }, '', walkOf(trace), quiet)).rejects.toThrow(
+      'No message arrives from event 30 to event 30.',
+    );
+  });
+});
+
+describe('lists of pictures', () => {
+  const slide = { name: '1-event-7.svg', event: 7, at: 1500, sentence: 'n1 <b> proposes x=*1* | "y"' };
+
+  it('show what a person wrote as text', () => {
+    expect(indexHtml('t', 'dark', [slide])).toContain('n1 &lt;b&gt; proposes x=*1* | &quot;y&quot;');
+    expect(indexMarkdown('t', [slide])).toContain('n1 \\<b\\> proposes x=\\*1\\* \\| "y"');
+    expect(indexMarkdown('t', [slide])).toContain('## 1.500 ms, event 7');
+  });
+});
+
+describe('texts', () => {
+  const written = (job: TextJob, source: Source, say: Say = quiet): Made => textJob(job, write(source, job), say);
+
+  it('end at the event that was asked for, in every format', async () => {
+    const trace = traceOf('leader-dies');
+    for (const { id, extension } of EXPORTS) {
+      const said: number[] = [];
+      const made = written({ kind: 'text', format: id, from: 0, to: 80, every: 100_000 }, trace, (_, done) => said.push(done));
+      expect([id, made.extension, made.file.size > 50, said.at(-1)]).toEqual([id, extension, true, 80]);
+    }
+  });
+
+  it('a diagram can begin in the middle of the run', async () => {
+    const trace = traceOf('leader-dies');
+    const diagram = async (from: number): Promise<string[]> =>
+      (await written({ kind: 'text', format: 'mermaid', from, to: 120, every: 1 }, trace).file.text()).split('\n');
+    const [whole, part] = [await diagram(0), await diagram(80)];
+    expect(part.find((l) => l.includes('Note'))).toBe('  Note over n1: 80 events of the run lie before.');
+    expect(whole.slice(-3)).toEqual(part.slice(-3));
+    expect(part.length).toBeLessThan(whole.length);
+  });
+
+  it('a trace that cannot be read is refused in its own words', () => {
+    const text = '{"format":"synod-trace","version":99}\n';
+    expect(() => written({ kind: 'text', format: 'csv', from: 0, to: 1, every: 1 }, { name: 'x', text })).toThrow(
+      /^x: .*A newer Synod wrote this file/,
+    );
+  });
+});
+
+describe('the palette of a GIF', () => {
+  it('has every colour of the theme itself, and no more colours than a GIF', () => {
+    for (const theme of ['light', 'dark'] as const) {
+      const palette = paletteOf(theme);
+      expect(palette.length).toBe(256);
+      const has = new Set(palette.slice(0, 255).map((c) => c.join()));
+      const { surface, ink, nodes } = COLOURS[theme];
+      for (const hex of [surface, ink, ...nodes]) expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
+    }
+  });
+});

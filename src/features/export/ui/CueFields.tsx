@@ -1,0 +1,89 @@
+// Slides and a film from the cues of a lecture: what comes of them, and a look at the first.
+import { useMemo } from 'react';
+import type { Bookmark } from '../../../core/history/about.ts';
+import { changeExport, useExporting } from '../state/exporting.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { FILM_PICTURES, stillsOf } from '../model/film.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { cuePicture } from '../../../core/view/picture/cue-picture.ts';
+import { plural } from '../../../base/words.ts';
+import { formatCount } from '../../../ui/kit/format.ts';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { FilmLook } from './FilmFields.tsx';
+import { PicturePreview } from './PicturePreview.tsx';
+
+const SIZE = { width: 1280, height: 720 } as const;
+
+interface CuesProps {
+  readonly cues: readonly Bookmark[];
+}
+
+export function CuesFields({ cues }: CuesProps) {
+  const as = useExporting((s) => s.ask.cuesAs);
+  if (cues.length === 0)
+    return (
+      <p className="export-sentence">
+        This run has no cues yet. Close this, go to a moment, and press B: it gets a sentence, and a question if you like.
+      </p>
+    );
+  const slides = cues.flatMap(stillsOf).length;
+  return (
+    <Segmented
+      label="File"
+      value={as}
+      options={[
+        { value: 'pdf', label: 'PDF' },
+        { value: 'png', label: 'PNG' },
+        { value: 'svg', label: 'SVG' },
+      ]}
+      sentence={`${plural(slides, 'slide')} from ${plural(cues.length, 'cue')}${as === 'pdf' ? '.' : ', numbered, in a ZIP.'}`}
+      onChange={(next) => changeExport({ cuesAs: next })}
+    />
+  );
+}
+
+export function FilmFrom() {
+  const from = useExporting((s) => s.ask.filmFrom);
+  return (
+    <Segmented
+      label="It shows"
+      value={from}
+      options={[
+        { value: 'cues', label: 'the lecture, from cue to cue' },
+        { value: 'events', label: 'what happens between two events' },
+      ]}
+      onChange={(next) => changeExport({ filmFrom: next })}
+    />
+  );
+}
+
+export function CueFilmFields({ speed, cues }: CuesProps & { readonly speed: number }) {
+  return (
+    <>
+      <FilmFrom />
+      <FilmLook speed={speed} length={useLength(cues, speed)} />
+    </>
+  );
+}
+
+/** It stands at each cue, and plays on to the next. */
+function useLength(cues: readonly Bookmark[], speed: number): string {
+  const { filmAs: as, fps } = useExporting((s) => s.ask);
+  const placed = useRunState((s) => s.run?.bookmarks ?? []);
+  const times = cues.map((c) => placed.find((b) => b.branch === c.branch && b.event === c.event)?.at ?? 0);
+  const reading = cues.flatMap(stillsOf).reduce((sum, s) => sum + s.seconds, 0);
+  const seconds = reading + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
+  const most = FILM_PICTURES[as] / fps[as];
+  const length = `From ${plural(cues.length, 'cue')}: a film of about ${formatCount(Math.round(seconds))} seconds.`;
+  return seconds <= most ? length : `${length} At most ${formatCount(Math.floor(most))} are made: choose a higher speed.`;
+}
+
+/** The slide of the cue whose moment is shown, where one is. */
+export function CuePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
+  const cue = cues.find((c) => c.event === frame.event);
+  const picture = useMemo(
+    () => (cue === undefined ? null : cuePicture(frame, stillsOf(cue)[0]!.shown, { ...SIZE, theme })),
+    [cue, frame, theme],
+  );
+  return picture === null ? null : <PicturePreview picture={picture} />;
+}

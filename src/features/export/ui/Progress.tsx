@@ -1,0 +1,38 @@
+// How far an export is, and what came of it: in the dialog's foot, spoken as it changes.
+import { cancelExport, useExporting, type ExportStage } from '../state/exporting.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { formatBytes, formatCount } from '../../../ui/kit/format.ts';
+
+export function Progress() {
+  const now = useExporting((s) => s.now);
+  return (
+    <div className="export-state" data-stage={now.stage}>
+      {now.stage === 'failed' ? (
+        <p className="export-says" role="alert">
+          {now.error}
+        </p>
+      ) : (
+        <Status progress={now.stage === 'working'} className="export-says">
+          {sayStage(now)}
+        </Status>
+      )}
+      {now.stage === 'working' && (
+        <progress aria-label="Progress of the export" {...(now.total === 0 ? {} : { value: now.done, max: now.total })} />
+      )}
+    </div>
+  );
+}
+
+export const CancelButton = () => <Button onClick={cancelExport}>Cancel the export</Button>;
+
+function sayStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
+  switch (now.stage) {
+    case 'idle':
+      return '';
+    case 'working':
+      return now.total === 0 ? `${now.says}.` : `${now.says}: ${formatCount(now.done)} of ${formatCount(now.total)}.`;
+    case 'done':
+      return `${now.name} is in your downloads: ${formatBytes(now.bytes)}.${now.note === '' ? '' : ` ${now.note}`}`;
+  }
+}

@@ -1,0 +1,73 @@
+// From what was chosen in the dialog to the job that the worker gets; and how a run becomes a page that stands alone.
+import { engine } from '../../../ui/state/engine.ts';
+import type { ExportAsk } from '../state/exporting.ts';
+import type { Micros } from '../../../base/units.ts';
+import type { Bookmark } from '../../../core/history/about.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { SvgFile } from '../../../core/view/picture/to-svg.ts';
+import type { Job } from '../job/export-protocol.ts';
+import type { EventRange } from './range.ts';
+
+export interface Chosen {
+  readonly ask: ExportAsk;
+  readonly range: EventRange;
+  readonly theme: 'light' | 'dark';
+  readonly speed: number;
+  /** The moment shown when the dialog was opened. */
+  readonly frame: Frame;
+  readonly t: Micros;
+  /** The log grid had been moved there. */
+  readonly logFromStart: boolean;
+  /** Drawn where it is asked for, once its stretch of the run has come. */
+  readonly diagram: SvgFile | null;
+  /** Of the branch that is shown. */
+  readonly cues: readonly Bookmark[];
+}
+
+/** Null: not a job of the worker's, or not ready yet. */
+export function jobOf({ ask, range, theme, speed, frame, t, logFromStart, diagram, cues }: Chosen): Job | null {
+  const look = { theme, log: ask.log };
+  const { pictureAs, scale, filmAs } = ask;
+  switch (ask.format) {
+    case 'picture':
+      return { kind: 'picture', as: pictureAs, scale, frame, t, logFromStart, ...look };
+    case 'diagram':
+      return diagram === null ? null : { kind: 'drawn', as: pictureAs, scale, picture: diagram, name: 'space-time' };
+    case 'slides':
+      return { kind: 'slides', as: pictureAs, scale, messages: ask.messages, ...range, ...look };
+    case 'cues':
+      return { kind: 'cues', as: ask.cuesAs, theme, cues };
+    case 'film':
+      return {
+        kind: 'film',
+        as: filmAs,
+        speed,
+        fps: ask.fps[filmAs],
+        width: ask.width[filmAs],
+        ...range,
+        ...look,
+        ...(isOfCues(ask, cues) ? { cues } : {}),
+      };
+    case 'page':
+      return null;
+    case 'lesson':
+      return { kind: 'lesson' };
+    default:
+      return { kind: 'text', format: ask.format, from: range.from, to: range.to, every: ask.every };
+  }
+}
+
+/** Whether the film goes from cue to cue. */
+export const isOfCues = ({ filmFrom }: ExportAsk, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
+
+/** The run at hand as one HTML file. */
+export async function makePage(
+  { ask, frame }: Chosen,
+  title: string,
+): Promise<{ readonly name: string; readonly file: Blob; readonly note: string }> {
+  const { makeStandAlone } = await import('../state/stand-alone.ts');
+  const { name, text } = await engine.request('save');
+  const event = ask.opensAt === 'shown' ? frame.event : null;
+  const file = await makeStandAlone(text, title, { event, embed: ask.embed });
+  return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'It needs nothing else: send it, or open it from where it lies.' };
+}

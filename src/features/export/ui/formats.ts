@@ -1,0 +1,77 @@
+// What the dialog offers, in its order: pictures first, then what other tools read. One sentence each: what it is for, and what opens it.
+import type { FormatId } from '../state/exporting.ts';
+import { EXPORTS } from '../../../core/trace/exports/formats.ts';
+
+export interface OfferedFormat {
+  readonly id: FormatId;
+  readonly title: string;
+  readonly sentence: string;
+}
+
+export interface FormatGroup {
+  readonly title: string;
+  readonly formats: readonly OfferedFormat[];
+}
+
+export const FORMATS: readonly FormatGroup[] = [
+  {
+    title: 'To show',
+    formats: [
+      {
+        id: 'picture',
+        title: 'Picture',
+        sentence: 'The moment shown, for a slide or a page: SVG for slides and drawing programs, PNG for everything else.',
+      },
+      {
+        id: 'diagram',
+        title: 'Space–time diagram',
+        sentence: 'Who sent what to whom, and when: the stretch that the diagram shows, or a few round trips around the moment shown.',
+      },
+      {
+        id: 'cues',
+        title: 'Slides from the cues',
+        sentence: 'A slide for each bookmark, with its sentence and its question, and one more with the answer: a PDF, or pictures.',
+      },
+      {
+        id: 'slides',
+        title: 'Picture for each message',
+        sentence: 'A ZIP of numbered pictures with their sentences, for slides that go on message by message.',
+      },
+      {
+        id: 'film',
+        title: 'Film',
+        sentence:
+          'From cue to cue, with the questions, or between two events: MP4 for slides and players, WebM for browsers, GIF for chats.',
+      },
+      {
+        id: 'page',
+        title: 'Stand-alone page',
+        sentence: 'One HTML file with the whole laboratory and this run in it: any browser opens it, without a network.',
+      },
+      {
+        id: 'lesson',
+        title: 'Lesson',
+        sentence: 'A text in which each bookmark of this run is a stop. Open it here to take it, and to add questions.',
+      },
+    ],
+  },
+  { title: 'For other tools', formats: EXPORTS.map(({ id, title, sentence }) => ({ id, title, sentence })) },
+];
+
+export const PICTURES: ReadonlySet<string> = new Set(['picture', 'diagram', 'cues', 'slides', 'film']);
+
+/** Those that begin with the run, because what reads them needs its beginning. */
+export const FROM_THE_START: ReadonlySet<string> = new Set(EXPORTS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
+
+export const ALL_FORMATS: readonly OfferedFormat[] = FORMATS.flatMap((g) => g.formats);
+
+/** Speeds of a film: virtual seconds per second. */
+export const FILM_SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100] as const;
+
+export const FILM_FPS = { mp4: [24, 30, 60], webm: [24, 30, 60], gif: [5, 10, 20] } as const;
+/** In pixels across, at 16 : 9. */
+export const FILM_WIDTHS = { mp4: [1280, 1920, 2560], webm: [1280, 1920, 2560], gif: [640, 800, 1280] } as const;
+
+/** The nearest of some values, by factors. */
+export const nearestOf = (values: readonly number[], wanted: number): number =>
+  values.reduce((best, v) => (Math.abs(Math.log(v / wanted)) < Math.abs(Math.log(best / wanted)) ? v : best));

@@ -1,0 +1,43 @@
+// What can be made of lessons for other tools and for paper.
+import type { Lesson } from '../../lessons/model/lesson.ts';
+import type { framesOf } from './frames.ts';
+import { moodleOf } from './moodle.ts';
+import { teacherNotesOf } from './teacher-notes.ts';
+import { worksheetOf } from './worksheet.ts';
+
+export interface Handout {
+  readonly id: 'moodle' | 'worksheet' | 'notes';
+  readonly title: string;
+  readonly sentence: string;
+  readonly type: string;
+  readonly extension: string;
+  /** The file, piece by piece: each stop of a lesson is a piece, since its run may take a while. `frames` replaces the current engine. */
+  readonly make: (lessons: readonly Lesson[], frames?: typeof framesOf) => Generator<string>;
+}
+
+export const HANDOUTS: readonly Handout[] = [
+  {
+    id: 'moodle',
+    title: 'Questions for Moodle',
+    sentence: 'Every question with its picture, for the question bank of Moodle: Import, Moodle XML format.',
+    type: 'application/xml',
+    extension: 'xml',
+    make: moodleOf,
+  },
+  {
+    id: 'worksheet',
+    title: 'Worksheet',
+    sentence: 'The questions for paper, each on a page of its own with its picture, and room for the reason.',
+    type: 'text/html',
+    extension: 'html',
+    make: worksheetOf,
+  },
+  {
+    id: 'notes',
+    title: 'Notes for the teacher',
+    sentence: 'Aim, time, what to show at each stop, the right answers, and what students get wrong.',
+    type: 'text/html',
+    extension: 'html',
+    make: teacherNotesOf,
+  },
+];

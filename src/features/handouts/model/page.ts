@@ -1,0 +1,36 @@
+// A printed handout: one HTML file that needs nothing else, laid out for A4 and Letter.
+import { escape } from '../../../core/view/picture/to-svg.ts';
+
+const STYLE = `
+@page { margin: 16mm; }
+* { box-sizing: border-box; }
+body { max-width: 180mm; margin: 0 auto; padding: 8mm; color: #141922; background: #fff; font: 11pt/1.45 Inter, system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif; }
+h1 { margin: 0 0 2mm; font-size: 18pt; line-height: 1.2; }
+h2 { margin: 7mm 0 2mm; font-size: 13pt; break-after: avoid; }
+h3, h4 { margin: 4mm 0 1mm; font-size: 11pt; break-after: avoid; }
+p { margin: 0 0 2mm; }
+ul, ol { margin: 0 0 3mm; padding-left: 6mm; }
+li { margin-bottom: 1mm; break-inside: avoid; }
+code { font: 0.95em 'JetBrains Mono', Consolas, Menlo, 'DejaVu Sans Mono', monospace; }
+img { display: block; width: 100%; height: auto; margin: 3mm 0; border: 0.3mm solid #d8dde4; }
+.lesson + .lesson, .page { break-before: page; }
+.who { display: flex; gap: 8mm; margin: 4mm 0; }
+.who span { flex: 1; border-bottom: 0.3mm solid #141922; }
+.ask { margin-top: 3mm; font-weight: 600; }
+.options { padding: 0; list-style: none; }
+.options li { display: flex; gap: 3mm; }
+.options li::before { content: ''; flex: none; width: 4mm; height: 4mm; margin-top: 0.8mm; border: 0.35mm solid #141922; }
+.why { height: 16mm; border-bottom: 0.3mm solid #8b94a2; color: #5a6473; }
+.facts { display: grid; grid-template-columns: 32mm 1fr; gap: 1mm 4mm; margin: 3mm 0; }
+.facts dt { color: #5a6473; }
+.facts dd { margin: 0; }
+.note { color: #5a6473; }
+@media print { a::after { content: ' (' attr(href) ')'; overflow-wrap: anywhere; } }
+@media screen { .page, .lesson + .lesson { margin-top: 12mm; padding-top: 8mm; border-top: 0.3mm solid #d8dde4; } }
+`;
+
+export function* pageOf(title: string, body: Iterable<string>): Generator<string> {
+  yield `<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${escape(title)}</title>\n<style>${STYLE}</style>\n</head>\n<body>\n`;
+  yield* body;
+  yield '</body>\n</html>\n';
+}

@@ -1,0 +1,53 @@
+// A worksheet: a lesson’s questions for paper, each on a page of its own, since the text of a later one tells what came of an earlier one.
+import { shownOrder } from '../../lessons/model/order.ts';
+import type { Lesson, LessonStop, Question } from '../../lessons/model/lesson.ts';
+import { escape } from '../../../core/view/picture/to-svg.ts';
+import { framesOf } from './frames.ts';
+import { htmlOf, paragraphs, pictureAt } from './markup.ts';
+import { pageOf } from './page.ts';
+
+export const worksheetOf = (lessons: readonly Lesson[], frames = framesOf): Generator<string> =>
+  pageOf(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons, frames));
+
+function* sheets(lessons: readonly Lesson[], frames: typeof framesOf): Generator<string> {
+  for (const lesson of lessons) {
+    yield `<section class="lesson">
+<h1>${escape(lesson.title)}</h1>
+<p class="who">Name <span></span> Date <span></span></p>
+${paragraphs(lesson.intro)}
+<p class="note">Each question has a page of its own. Answer it, and say why, before you turn the page: the next one tells what happened.</p>
+`;
+    yield* questions(lesson, frames);
+    yield '</section>\n';
+  }
+}
+
+function* questions(lesson: Lesson, frames: typeof framesOf): Generator<string> {
+  let stop = 0;
+  let number = 0;
+  const before: string[] = [];
+  for (const frame of frames(lesson)) {
+    const at = lesson.stops[stop]!;
+    before.push(`<h2>${escape(at.title)}</h2>`, paragraphs(at.prose));
+    if (at.question !== null || at.task !== null) {
+      const { data, says } = pictureAt(frame, lesson.title);
+      const picture = `<img src="data:image/svg+xml;base64,${data}" alt="${escape(says)}">`;
+      yield `<div${number === 0 ? '' : ' class="page"'}>\n${before.splice(0).join('\n')}\n${picture}\n`;
+      if (at.question !== null) yield ask(at.question, shownOrder(lesson, stop), ++number);
+      yield `${taskOf(at)}</div>\n`;
+    } else yield '';
+    stop++;
+  }
+  if (before.length > 0) yield `<div class="page">\n${before.join('\n')}\n</div>\n`;
+}
+
+const ask = ({ ask: asked, options }: Question, order: readonly number[], number: number): string =>
+  `<p class="ask">${number}. ${htmlOf(asked)}</p>
+<ul class="options">
+${order.map((i) => `<li><span>${htmlOf(options[i]!.text)}</span></li>`).join('\n')}
+</ul>
+<p class="why">Why?</p>
+`;
+
+const taskOf = ({ task }: LessonStop): string =>
+  task === null ? '' : `<p class="ask">At the computer: ${htmlOf(task.ask)}</p>\n<p class="why">What did you see?</p>\n`;

@@ -1,0 +1,93 @@
+// For a class: the lessons’ questions for Moodle, worksheets and notes for the teacher, to be saved or printed.
+import { useEffect, useRef, useState } from 'react';
+import { Download, Printer } from 'lucide-react';
+import { HANDOUTS, type Handout } from '../model/handouts.ts';
+import { LESSONS } from '../../lessons/model/index.ts';
+import { closeDialog, useChoices } from '../../../ui/state/choices.ts';
+import { download } from '../../../ui/state/files.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Select } from '../../../ui/kit/Choose.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { makeHandout, printPage } from './make-handout.ts';
+
+const ALL = 'all';
+
+export function HandoutsDialog() {
+  const open = useChoices((c) => c.lesson);
+  const [id, setId] = useState<Handout['id']>('worksheet');
+  const [chosen, setChosen] = useState(LESSONS.some((l) => l.id === open) ? open : ALL);
+  const [stops, setStops] = useState<number | null>(null);
+  const [error, setError] = useState('');
+  const stop = useStopOnClose();
+  const handout = HANDOUTS.find((h) => h.id === id)!;
+  const lessons = chosen === ALL ? LESSONS : LESSONS.filter((l) => l.id === chosen);
+  const total = lessons.reduce((sum, l) => sum + l.stops.length, 0);
+  const make = async (handOver: (text: string) => void): Promise<void> => {
+    setError('');
+    setStops(0);
+    try {
+      const text = await makeHandout(handout, lessons, setStops, stop);
+      if (text !== null) handOver(text);
+    } catch (failure) {
+      setError(`It was not made: ${failure instanceof Error ? failure.message : String(failure)}`);
+    }
+    setStops(null);
+  };
+  const working = stops !== null;
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title="For your class"
+      text="Made from the lessons, with pictures of the cluster at each question."
+      actions={
+        <>
+          {handout.extension === 'html' && (
+            <Button icon={Printer} disabled={working} onClick={() => void make(printPage)}>
+              Print
+            </Button>
+          )}
+          <Button
+            look="primary"
+            icon={Download}
+            disabled={working}
+            onClick={() => void make((text) => download(`synod-${chosen}-${handout.id}.${handout.extension}`, text, handout.type))}
+          >
+            Save as a file
+          </Button>
+        </>
+      }
+    >
+      <Segmented
+        label="What"
+        value={id}
+        options={HANDOUTS.map((h) => ({ value: h.id, label: h.title }))}
+        sentence={handout.sentence}
+        onChange={setId}
+      />
+      <Select
+        label="Of which lesson"
+        value={chosen}
+        options={[{ value: ALL, label: 'All lessons' }, ...LESSONS.map((l) => ({ value: l.id, label: l.title }))]}
+        onChange={setChosen}
+      />
+      <Status progress={working}>{working ? `Running the lessons: ${Math.min(stops, total)} of ${total} stops.` : ''}</Status>
+      {error !== '' && <p role="alert">{error}</p>}
+    </Dialog>
+  );
+}
+
+/** Closing the dialog gives the work up. */
+function useStopOnClose(): AbortSignal {
+  const [control] = useState(() => new AbortController());
+  const closing = useRef<ReturnType<typeof setTimeout>>(undefined);
+  useEffect(() => {
+    clearTimeout(closing.current); // mounted twice in development
+    return () => {
+      closing.current = setTimeout(() => control.abort(), 0);
+    };
+  }, [control]);
+  return control.signal;
+}

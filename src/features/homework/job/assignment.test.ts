@@ -1,0 +1,116 @@
+// An assignment from the page’s engine to the grades: cut from a run, opened, worked at with its lights on, handed in, and judged.
+import { describe, expect, it } from 'vitest';
+import type { FromGrading, GradedHandIn } from './grading-protocol.ts';
+import { gradeClass } from './grading.ts';
+import { readTrace } from '../../../core/trace/trace-file.ts';
+import { Page } from '../../../runtime/host/testing.ts';
+
+const WORLD = 'title A world\ncluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nrun 50ms\n';
+const TEXT = 'Who may lead?\n\ngoal leader n3\ngoal applied 1 everywhere\nby 2s';
+
+/** A teacher’s run, with a future and notes that nobody else should see. */
+async function made(): Promise<{ readonly text: string; readonly event: number }> {
+  const page = await Page.open();
+  await page.ask('open-scenario', { title: 'A world', scenario: WORLD });
+  const { event } = await page.ask('digest');
+  await page.ask('about', { title: 'A world', author: 'A. Teacher', notes: 'The answer is: by promises.' });
+  await page.ask('input', { input: { kind: 'crash', node: 1 } });
+  await page.ask('run-until', { condition: 'crashed n1', speed: null });
+  await page.ask('seek', { event });
+  return page.ask('assignment', { title: 'Elect n3', text: TEXT });
+}
+
+async function student(text: string, author: string, acts: (page: Page) => Promise<unknown>): Promise<string> {
+  const page = await Page.open();
+  await page.ask('open-trace', { name: 'task', text });
+  await page.ask('about', { title: 'Elect n3', author, notes: `${author} thinks that promises decide.` });
+  await acts(page);
+  return (await page.ask('save')).text;
+}
+
+const goals = { goals: ['leader n3', 'applied 1 everywhere'], by: 2_000_000 };
+
+async function solve(page: Page): Promise<void> {
+  const { event: from } = await page.ask('digest');
+  expect((await page.ask('goals', { ...goals, from })).goals.map((g) => g.event)).toEqual([null, null]);
+  await page.ask('input', { input: { kind: 'campaign', node: 3 } });
+  await page.ask('run-until', { condition: 'leader n3', speed: null });
+  expect((await page.ask('goals', { ...goals, from })).goals.map((g) => g.event !== null)).toEqual([true, false]);
+  await page.ask('input', { input: { kind: 'command', operation: { op: 'put', key: 'x', value: '1' }, to: 3 } });
+  await page.ask('run-until', { condition: 'applied 1 everywhere', speed: null });
+  const { goals: all } = await page.ask('goals', { ...goals, from });
+  expect(all.every((g) => g.event !== null)).toBe(true);
+  // From the beginning again, they are the same.
+  await page.ask('seek', { event: from });
+  expect((await page.ask('goals', { ...goals, from })).goals).toEqual(all);
+}
+
+async function graded(
+  assignment: string | null,
+  texts: readonly string[],
+): Promise<{ readonly said: FromGrading[]; readonly rows: GradedHandIn[] }> {
+  const said: FromGrading[] = [];
+  const deps = { post: (m: FromGrading) => void said.push(m), now: () => 0, sleep: () => Promise.resolve() };
+  const handIns = texts.map((text, id) => ({ id, name: `${id}.synod`, text, student: `s${id}` }));
+  await gradeClass(deps, { assignment, handIns });
+  return { said, rows: said.flatMap((m) => (m.type === 'graded' ? [m.graded] : [])) };
+}
+
+describe('an assignment', () => {
+  it('holds the run up to its moment, and nothing that gives the rest away', async () => {
+    const { text, event } = await made();
+    for (const hidden of ['crash', 'Teacher', 'by promises']) expect(text).not.toContain(hidden);
+    const file = readTrace(text);
+    expect(file).toMatchObject({
+      ok: true,
+      value: { run: { title: 'Elect n3', bookmarks: [{ event, title: 'Elect n3', text: TEXT }], branches: [{ tip: event }] } },
+    });
+  });
+
+  it('is judged alike by its lights and by whoever grades it', async () => {
+    const { text } = await made();
+    const right = await student(text, 'Ada', solve);
+    const wrong = await student(text, 'Ben', (page) => page.ask('run-until', { condition: 'leader n2', speed: null }).catch(() => null));
+    const forged = wrong.replace(/"notes":"[^"]*"/, '"notes":"I did it"').replace('"event":', '"event": ');
+    const copied = right.replace('"author":"Ada"', '"author":"Cem"');
+    const { said, rows } = await graded(text, [right, wrong, copied, forged, 'My homework']);
+    expect(said[0]).toMatchObject({ type: 'assignment', assignment: { title: 'Elect n3', question: 'Who may lead?', goals: goals.goals } });
+    expect(rows.map((r) => [r.grade.verdict, r.grade.author])).toEqual([
+      ['passed', 'Ada'],
+      ['failed', 'Ben'],
+      ['passed', 'Cem'],
+      ['failed', 'Ben'],
+      ['refused', ''],
+    ]);
+    expect(rows[0]).toMatchObject({ answer: 'Ada thinks that promises decide.', altered: false });
+    expect(rows[0]!.did[0]).toMatch(/n3/);
+    expect(rows[2]!.acts).toBe(rows[0]!.acts);
+    expect(said.at(-1)).toEqual({ type: 'done' });
+  });
+
+  it('is known by what most hand-ins carry: one student does not choose the goals of all', async () => {
+    const { text } = await made();
+    const wrong = await student(text, 'Ben', () => Promise.resolve());
+    const easier = wrong.replace('goal leader n3\\ngoal applied 1 everywhere', 'goal up n1');
+    const { said, rows } = await graded(null, [easier, wrong, wrong]);
+    expect(said[0]).toMatchObject({ assignment: { goals: goals.goals } });
+    expect(rows.map((r) => [r.grade.verdict, r.altered])).toEqual([
+      ['failed', true],
+      ['failed', false],
+      ['failed', false],
+    ]);
+    expect((await graded(null, ['{}'])).said).toMatchObject([{ type: 'refused', error: expect.stringMatching(/None of these files/) }]);
+  });
+
+  it('can be a challenge that somebody wrote', async () => {
+    const page = await Page.open();
+    const challenge = `title By hand\nquestion Why?\ngoal leader n2\nfrom below\n${WORLD.replace('title A world\n', '')}`;
+    await page.ask('open-trace', { name: 'challenge.txt', text: challenge });
+    expect(page.run).toMatchObject({ title: 'By hand', bookmarks: [{ title: 'By hand', text: 'Why?\n\ngoal leader n2' }] });
+    await page.ask('input', { input: { kind: 'campaign', node: 2 } });
+    await page.ask('run-until', { condition: 'leader n2', speed: null });
+    const { text } = await page.ask('save');
+    expect((await graded(challenge, [text])).rows).toMatchObject([{ grade: { verdict: 'passed', acts: 1 } }]);
+    await expect(page.ask('open-trace', { name: 'c.txt', text: 'from other.txt\ngoal leader n2\n' })).rejects.toThrow(/other\.txt/);
+  });
+});

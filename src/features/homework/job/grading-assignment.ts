@@ -1,0 +1,96 @@
+// Chooses the assignment that a class is graded against in the page. One student's file must never decide it for the others.
+import { canonicalJson } from '../../../base/json.ts';
+import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
+import { isChallenge } from '../../../core/scenario/challenge.ts';
+import { readTrace } from '../../../core/trace/trace-file.ts';
+import type { ClassFile, ToGrading } from './grading-protocol.ts';
+import { isRefused, Refused } from '../../../runtime/host/refused.ts';
+import { assignmentInFile, assignmentOf, loadAssignment, type Judged } from './assignment-of.ts';
+import { startOf } from '../../../runtime/traces/grade.ts';
+
+export interface ChosenAssignment {
+  readonly assignment: Judged;
+  /** The files of the class that belong to the assignment and are not graded. */
+  readonly assignmentIds: readonly number[];
+  /** The file of the class that defined the assignment. Null if the teacher gave the assignment, or the hand-ins did. */
+  readonly sourceId: number | null;
+}
+
+const ADD_YOUR_FILE = 'Add your assignment file.';
+
+/** Equal for two copies of one assignment, even if they run on different engines. */
+export const wordingOf = (a: Judged): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
+
+/** @throws Refused if the assignment is invalid or cannot be determined */
+export async function chooseAssignment({ assignment: given, handIns }: ToGrading): Promise<ChosenAssignment> {
+  const unowned = handIns.filter(({ student }) => student === '');
+  const assignmentIds: number[] = [];
+  const readSibling = (path: string): string => {
+    const [file, namesake] = unowned.filter(({ name }) => name === path.split(/[/\\]/).at(-1));
+    if (file === undefined || namesake !== undefined)
+      throw new Refused(`The challenge starts from another file, ${path}. Add exactly one file of that name.`);
+    assignmentIds.push(file.id);
+    return file.text;
+  };
+  const load = (text: string): Promise<Judged> => loadAssignment('The assignment', text, readSibling);
+  if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
+
+  // An assignment file among loose hand-ins may be the teacher's or a student's, so the copies inside the hand-ins take precedence.
+  const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallenge(text) || isUntouched(text)));
+  const candidate = candidates.length === 1 ? candidates[0] : undefined;
+  const majority = majorityOf(handIns.filter(({ text }) => !isChallenge(text)));
+  if (majority === null && candidate === undefined)
+    throw new Refused(`None of these files says which assignment it belongs to. ${ADD_YOUR_FILE}`);
+  if (majority === null) {
+    const assignment = await load(candidate!.text);
+    return { assignment, assignmentIds: [...assignmentIds, candidate!.id], sourceId: candidate!.id };
+  }
+  const agrees = candidate !== undefined && hasSameGoals(candidate, majority, readSibling);
+  return { assignment: majority, assignmentIds: agrees ? [...assignmentIds, candidate.id] : [], sourceId: null };
+}
+
+function isUntouched(text: string): boolean {
+  const file = readTrace(text);
+  return file.ok && isUntouchedAssignment(file.value);
+}
+
+function hasSameGoals({ name, text }: ClassFile, other: Judged, readSibling: (path: string) => string): boolean {
+  try {
+    return wordingOf({ ...assignmentOf(name, text, readSibling), title: other.title }) === wordingOf(other);
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return false;
+  }
+}
+
+/** Each student has one vote, for the goals and the start together. Returns null if no run contains an assignment. */
+function majorityOf(files: readonly ClassFile[]): Judged | null {
+  const votes = new Map<string, { readonly assignment: Judged; readonly voters: Set<string | number> }>();
+  const students = new Set<string | number>();
+  for (const { id, student, text } of files) {
+    const file = readTrace(text);
+    if (!file.ok) continue;
+    students.add(student || id);
+    const assignment = assignmentInFile(file.value);
+    const key = assignment === null ? null : voteFor(assignment);
+    if (assignment === null || key === null) continue;
+    const vote = votes.get(key) ?? { assignment, voters: new Set() };
+    vote.voters.add(student || id);
+    votes.set(key, vote);
+  }
+  const [first, second] = [...votes.values()].sort((a, b) => b.voters.size - a.voters.size);
+  if (first === undefined) return null;
+  if (first.voters.size === second?.voters.size || (first.voters.size === 1 && students.size > 1))
+    throw new Refused(`The hand-ins do not agree on the assignment. ${ADD_YOUR_FILE}`);
+  return first.assignment;
+}
+
+/** Returns null if the start of the assignment cannot be read. */
+function voteFor(assignment: Judged): string | null {
+  try {
+    return canonicalJson([wordingOf(assignment), startOf(assignment.scenario)]);
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return null;
+  }
+}

@@ -1,0 +1,78 @@
+// Grades one hand-in on the engine that made it, for the page and the CLI.
+import { chooseEngine, isSafeFallback } from '../../../runtime/engines/choose-engine.ts';
+import { engineOf, isTrace } from '../../../runtime/engines/engine-of.ts';
+import type { Challenge, Grade, Part, Source, Traces, Work } from '../../../runtime/engines/engine.ts';
+import { engineFor } from '../../../runtime/engines/load.ts';
+import { readTrace } from '../../../core/trace/trace-file.ts';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { isRefused, Refused } from '../../../runtime/host/refused.ts';
+import type { Judged } from './assignment-of.ts';
+import { engine3Grader } from '../../../runtime/traces/grade-engine-3.ts';
+import type { Grader } from '../../../runtime/traces/grade.ts';
+import { openSource } from '../../../runtime/traces/opened.ts';
+import { tracesOf } from '../../../runtime/traces/traces-of.ts';
+
+export function refusedGrade({ goals }: Challenge, why: string, author = ''): Grade {
+  return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
+}
+
+/** Grades one trace after another. Each engine reads the challenge once. */
+export class Judge {
+  private readonly challenge: Judged;
+  private readonly graders = new Map<number, Grader>();
+
+  constructor(challenge: Judged) {
+    this.challenge = challenge;
+  }
+
+  /** A hand-in that cannot be graded gets the verdict `refused` with a reason. `drive` runs work at the caller's pace. */
+  async grade(submitted: Source, drive: <T>(work: Work<T>) => Promise<T>): Promise<Grade> {
+    try {
+      const source = await withOwnEngine(submitted);
+      const { engine } = source;
+      const traces = await tracesOf(source);
+      if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
+      const graded = await drive(this.graders.get(engine)!(source));
+      if (graded.verdict !== 'passed') return graded;
+      if (isTrace(source.text)) await drive(confirm(graded, source, traces));
+      // Only the teacher, by naming an earlier engine, can make its bugs part of the task.
+      if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeFallback(traces.walk(source)))
+        throw new Refused(
+          `The run violates an invariant with all rules on, which is a bug of engine ${engine}. Redo it on the current engine.`,
+        );
+      return graded;
+    } catch (error) {
+      if (!isRefused(error)) throw error;
+      const file = readTrace(submitted.text);
+      return refusedGrade(this.challenge, error.message, file.ok ? file.value.run.author : '');
+    }
+  }
+}
+
+async function withOwnEngine(source: Source): Promise<Source & { readonly engine: number }> {
+  if (isTrace(source.text)) return { ...source, engine: engineFor(engineOf(source.text)) };
+  const choice = await chooseEngine([source.text]);
+  if (!choice.ok) throw new Refused(`${source.name}: ${choice.error}`);
+  return { ...source, text: choice.value.runs[0]!.text, engine: choice.value.engine };
+}
+
+/** If the engine cannot run the challenge, the grader refuses every hand-in of that engine. */
+function graderFor(engine: number, traces: Traces, challenge: Challenge): Grader {
+  try {
+    return engine === 3 ? engine3Grader(traces, challenge) : traces.grader(challenge);
+  } catch (error) {
+    if (!isRefused(error)) throw error;
+    return () => {
+      throw new Refused(`The run uses engine ${engine}, which cannot run this assignment. ${error.message}`);
+    };
+  }
+}
+
+/** A goal may be reached before the first digest: the whole trace must be what happens. @throws Refused where it is not, or where nothing says so */
+function* confirm({ goals }: Grade, source: Source, traces: Traces): Generator<Part, void> {
+  const { equal, says } = yield* traces.verify(source);
+  if (!equal) throw new Refused(`What it says is not what happens: ${says.replace(/\.$/, '')}.`);
+  const last = [...openSource(source).digests.keys()].reduce((a, b) => Math.max(a, b), 0);
+  if (goals.some((g) => g.event !== null && g.event >= last))
+    throw new Refused(`It has no digest after event ${last}, and a goal is reached later. Open it in Synod and save it again.`);
+}

@@ -1,0 +1,208 @@
+// Hand-ins of a class on the page: read, graded by a worker of their own, and opened one by one. Everything stays in this tab, and goes with it.
+import { create } from 'zustand';
+import { fingerprint } from '../../../base/fingerprint.ts';
+import { bookmarkOf } from '../../../core/history/about.ts';
+import type { FromGrading, GradedHandIn, JudgedBy, ToGrading } from '../job/grading-protocol.ts';
+import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { seek } from '../../../ui/state/actions.ts';
+import { readAnswers, type Answers } from '../../lessons/state/answers.ts';
+import { closeDialog, openDialog } from '../../../ui/state/choices.ts';
+import { engine } from '../../../ui/state/engine.ts';
+import { openTraceFile } from '../../../ui/state/files.ts';
+import { buildRoster, fileNameOf, mergeHandIns, withDistinctNames } from '../submissions/hand-in-roster.ts';
+import type { HandIn } from '../submissions/hand-ins.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { SideJob } from '../../../ui/state/side-job.ts';
+import { makeGradingWorker } from '../../../ui/state/side-workers.ts';
+
+export interface GradingState {
+  readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
+  /** Null: not known yet. */
+  readonly assignment: JudgedBy | null;
+  /** The assignment file that the teacher chose. */
+  readonly given: HandIn | null;
+  /** The name of the file that defines the assignment; null if the hand-ins define it. */
+  readonly assignmentFile: string | null;
+  /** Files in `handIns` that belong to the assignment and are not graded. */
+  readonly assignmentIds: readonly number[];
+  /** Every file of the class. A file's ID is its index. */
+  readonly handIns: readonly HandIn[];
+  readonly graded: ReadonlyMap<number, GradedHandIn>;
+  readonly answers: readonly Answers[];
+  /** Of the hand-in at hand, how much is executed: 0 … 1. */
+  readonly part: number;
+  readonly error: string;
+  /** The open submission, the ID of its run, and a fingerprint of that run when it was opened. */
+  readonly open: { readonly id: number; readonly run: string; readonly contents: string } | null;
+}
+
+const NOTHING: GradingState = {
+  stage: 'idle',
+  assignment: null,
+  given: null,
+  assignmentFile: null,
+  assignmentIds: [],
+  handIns: [],
+  graded: new Map(),
+  answers: [],
+  part: 0,
+  error: '',
+  open: null,
+};
+
+export const useGrading = create<GradingState>()(() => NOTHING);
+
+/** Counts the calls of `forgetHandIns`, which also discards files that are still being read. */
+let clearCount = 0;
+
+/** Returns null if the teacher cleared the table meanwhile, or if the reader could not be loaded. */
+async function read(files: readonly File[]): Promise<readonly HandIn[] | null> {
+  const startedAt = clearCount;
+  useGrading.setState({ stage: 'reading', error: '' });
+  const reader = await import('../submissions/dropped.ts').catch(() =>
+    fail('The file reader could not be loaded. Check the network connection.'),
+  );
+  const handIns = (await reader?.readFiles(files)) ?? null;
+  return startedAt === clearCount ? handIns : null;
+}
+
+export async function takeHandIns(files: readonly File[]): Promise<void> {
+  openDialog('grades');
+  const added = await read(files);
+  if (added !== null) await addHandIns(added);
+}
+
+/** Adds files to the class and grades it again. */
+export async function addHandIns(added: readonly HandIn[]): Promise<void> {
+  const { findTeacherFile } = await import('../submissions/dropped.ts');
+  openDialog('grades');
+  const found = findTeacherFile(added);
+  // Once the teacher has chosen an assignment, an untouched copy is more likely a student's.
+  add(added, found?.kind === 'trace' && useGrading.getState().given !== null ? undefined : found);
+}
+
+/** Grades against the file that the students got, or against a challenge and the scenario file that it names. */
+export async function takeAssignment(files: readonly File[]): Promise<void> {
+  const added = await read(files);
+  if (added === null) return;
+  const given = added.find(({ kind }) => kind === 'challenge') ?? added.find(({ text }) => text !== null);
+  if (given === undefined) fail(added[0]?.refusal ?? 'No file was chosen.');
+  else add(added, given);
+}
+
+/** Grades against a challenge that came with the hand-ins. */
+export function chooseAsAssignment(id: number): void {
+  add([], useGrading.getState().handIns[id]);
+}
+
+function add(added: readonly HandIn[], given: HandIn | undefined): void {
+  const before = useGrading.getState();
+  const handIns = mergeHandIns(
+    before.handIns,
+    added.filter((file) => file !== given),
+  );
+  const openId = before.open === null ? -1 : handIns.indexOf(before.handIns[before.open.id]!);
+  const open = openId < 0 ? null : { ...before.open!, id: openId };
+  useGrading.setState({ given: given ?? before.given, handIns, answers: answersIn(handIns), open });
+  grade();
+}
+
+export function forgetHandIns(): void {
+  clearCount++;
+  stop();
+  useGrading.setState(NOTHING);
+}
+
+/** A student's last file for a lesson counts. */
+function answersIn(handIns: readonly HandIn[]): readonly Answers[] {
+  const latest = new Map<string, Answers>();
+  for (const [id, { kind, text, path, student, studentKey }] of withDistinctNames(handIns).entries()) {
+    const answers = kind === 'answers' ? readAnswers(text!, path) : null;
+    if (answers?.ok !== true) continue;
+    const { author, lesson } = answers.value;
+    latest.set(JSON.stringify([studentKey || id, author, lesson]), { ...answers.value, author: author || student || path });
+  }
+  return [...latest.values()];
+}
+
+const job = new SideJob<ToGrading, FromGrading>(hear, (why) => fail(`The grading stopped: ${why}.`));
+
+/** Grades reach the store in batches, because each update recomputes the whole table. */
+const BATCH_MS = 500;
+const batch: GradedHandIn[] = [];
+let batchTimer: ReturnType<typeof setTimeout> | undefined;
+
+function flushBatch(): void {
+  clearTimeout(batchTimer);
+  batchTimer = undefined;
+  const added = batch.splice(0).map((result) => [result.id, result] as const);
+  useGrading.setState(({ graded }) => ({ part: 0, graded: new Map([...graded, ...added]) }));
+}
+
+function stop(): void {
+  job.end();
+  flushBatch();
+}
+
+function grade(): void {
+  stop();
+  const { handIns, given } = useGrading.getState();
+  const assignmentIds = handIns.flatMap((file, id) => (file === given ? [id] : []));
+  const assignmentFile = given === null ? null : fileNameOf(given.path);
+  useGrading.setState({ stage: 'working', assignment: null, assignmentFile, assignmentIds, graded: new Map(), error: '' });
+  const { submissions } = buildRoster(handIns, assignmentIds);
+  const files = submissions.flatMap(({ id, path, text, kind, studentKey, inArchive }) =>
+    text === null || kind === 'answers' ? [] : [{ id, name: fileNameOf(path), text, student: studentKey, inArchive }],
+  );
+  if (files.length === 0 && given === null) return useGrading.setState({ stage: 'done' });
+  job.begin(makeGradingWorker, { assignment: given?.text ?? null, handIns: files });
+}
+
+function hear(message: FromGrading): void {
+  switch (message.type) {
+    case 'assignment':
+      return useGrading.setState(({ assignmentIds, assignmentFile, handIns }) => ({
+        assignment: message.assignment,
+        assignmentIds: [...assignmentIds, ...message.assignmentIds],
+        assignmentFile: message.sourceId === null ? assignmentFile : fileNameOf(handIns[message.sourceId]!.path),
+      }));
+    case 'progress':
+      if (batch.length === 0) useGrading.setState({ part: message.done / Math.max(1, message.total) });
+      return;
+    case 'graded':
+      batch.push(message.graded);
+      batchTimer ??= setTimeout(flushBatch, BATCH_MS);
+      return;
+    case 'done':
+      stop();
+      return useGrading.setState({ stage: 'done' });
+    case 'refused':
+      stop();
+      return fail(message.error);
+  }
+}
+
+function fail(error: string): void {
+  useGrading.setState({ stage: 'failed', error });
+}
+
+/** Changes when the user acts in the run, renames it or a branch, or edits its notes or bookmarks. */
+const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunFrame): string =>
+  fingerprint([acts, title, author, notes, bookmarks.map(bookmarkOf), branches.map(({ id, name }) => [id, name])]);
+
+/** Opens a hand-in at a moment; null: at its end. Deletes the previous hand-in's run unless the user changed that run. */
+export async function openHandIn(id: number, event: number | null): Promise<void> {
+  const { handIns, open: before } = useGrading.getState();
+  const { text, path } = handIns[id]!;
+  if (text === null) return;
+  const left = useRunState.getState().run;
+  if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
+  // After its answer the page knows the run.
+  const { event: tip } = await engine.request('digest');
+  await seek(event ?? tip);
+  const now = useRunState.getState().run;
+  useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) } });
+  closeDialog();
+  if (before !== null && left?.id === before.run && fingerprintContents(left) === before.contents)
+    engine.request('remove-run', { run: before.run }).catch(() => undefined);
+}

@@ -1,0 +1,121 @@
+// An assignment made from the moment that is shown: a question, goals, a time limit; given away as a link or a file. The run is cut here, so that
+// nothing that came after this moment goes with it.
+import { useEffect, useState } from 'react';
+import { Download, Eye, Link, Trash2 } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { copyAssignmentLink, draftHere, giveAsFile, tryIt, useDraft, type Draft } from '../state/assigning.ts';
+import { closeDialog } from '../../../ui/state/choices.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { askWhether } from '../../../ui/state/until.ts';
+import { plural } from '../../../base/words.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
+import { useTerms } from '../../../ui/kit/InTerms.tsx';
+import { goalInWords } from './goal-words.ts';
+import { GoalPicker } from './GoalPicker.tsx';
+import './homework.css';
+
+/** Of a bookmark’s text, where question and goals stand. */
+const MOST_CHARACTERS = 1_500;
+
+export function AssignDialog() {
+  const draft = useDraft();
+  const event = useRunState((s) => s.frame?.event ?? 0);
+  const at = useRunState((s) => s.frame?.at ?? 0);
+  const earlier = useRunState((s) => s.earlierEngine);
+  useEffect(() => void draftHere(), []);
+  const change = (part: Partial<Draft>): void => useDraft.setState(part);
+  const ready = draft.goals.length > 0;
+  if (earlier !== null)
+    return (
+      <Dialog
+        open
+        onClose={closeDialog}
+        title="Make an assignment"
+        text={`This run goes by engine ${earlier}. Move it to today’s engine first: This run, in the rail, has the button.`}
+      />
+    );
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title="Make an assignment"
+      width="wide"
+      text={`Students begin at the moment shown: ${formatTime(at)} ms, after ${plural(event, 'event')}. What came later in your run is left out, and so are your notes and bookmarks.`}
+      actions={
+        <>
+          {!ready && <p className="assign-missing">Add at least one goal.</p>}
+          <Button
+            icon={Eye}
+            disabled={!ready}
+            tooltip="Opens it as your students will see it; your run stays among My runs"
+            onClick={() => void tryIt(draft).then((ok) => ok && closeDialog())}
+          >
+            Try it
+          </Button>
+          <Button icon={Link} disabled={!ready} onClick={() => void copyAssignmentLink(draft)}>
+            Copy a link
+          </Button>
+          <Button look="primary" icon={Download} disabled={!ready} onClick={() => void giveAsFile(draft)}>
+            Save as a file
+          </Button>
+        </>
+      }
+    >
+      <TextField label="Title" maxLength={120} value={draft.title} data-first onChange={(e) => change({ title: e.target.value })} />
+      <TextArea
+        label="Question"
+        rows={4}
+        maxLength={MOST_CHARACTERS}
+        dir="auto"
+        placeholder="What are they to do, and what are they to explain?"
+        value={draft.question}
+        onChange={(e) => change({ question: e.target.value })}
+      />
+      <section className="assign-goals" aria-label="Goals">
+        <h3 className="kit-choose-label">Goals</h3>
+        {draft.goals.length > 0 && (
+          <ul>
+            {draft.goals.map((goal) => (
+              <GoalRow key={goal} goal={goal} onRemove={() => change({ goals: draft.goals.filter((g) => g !== goal) })} />
+            ))}
+          </ul>
+        )}
+        <GoalPicker onAdd={(goal) => !draft.goals.includes(goal) && change({ goals: [...draft.goals, goal] })} />
+      </section>
+      <TextField
+        label="Time limit: ms after this moment"
+        inputMode="numeric"
+        className="assign-limit"
+        placeholder="none"
+        value={draft.within === null ? '' : String(Math.round(draft.within / 1000))}
+        onChange={(e) => {
+          const millis = Number(e.target.value.replace(/\D/g, ''));
+          change({ within: millis > 0 ? millis * 1000 : null });
+        }}
+      />
+    </Dialog>
+  );
+}
+
+function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove: () => void }) {
+  const [holds, setHolds] = useState(false);
+  useEffect(() => {
+    let wanted = true;
+    void askWhether(goal).then((reply) => wanted && setHolds(reply.holds));
+    return () => {
+      wanted = false;
+    };
+  }, [goal]);
+  const says = goalInWords(goal, useTerms());
+  return (
+    <li>
+      <span>
+        {says} <code>{goal}</code>
+        {holds && <small>This holds already: it would be reached without doing anything.</small>}
+      </span>
+      <IconButton icon={Trash2} label={`Remove the goal “${says}”`} tooltip="Remove" look="quiet" size="sm" onClick={onRemove} />
+    </li>
+  );
+}

@@ -1,0 +1,37 @@
+// A button that has files chosen, or a folder.
+import { useRef, type ChangeEvent } from 'react';
+import type { LucideIcon } from 'lucide-react';
+import { Button } from '../../../ui/kit/Button.tsx';
+
+interface FilePickerProps {
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly what: 'files' | 'folder';
+  readonly onFiles: (files: readonly File[]) => void;
+}
+
+export function FilePicker({ label, icon, what, onFiles }: FilePickerProps) {
+  const input = useRef<HTMLInputElement>(null);
+  const take = (event: ChangeEvent<HTMLInputElement>): void => {
+    const files = [...(event.currentTarget.files ?? [])];
+    event.currentTarget.value = '';
+    if (files.length > 0) onFiles(files);
+  };
+  return (
+    <span className="grades-pick" data-what={what}>
+      <Button icon={icon} onClick={() => input.current?.click()}>
+        {label}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        className="unseen"
+        tabIndex={-1}
+        aria-hidden
+        multiple={what === 'files'}
+        {...(what === 'folder' ? { webkitdirectory: '' } : {})}
+        onChange={take}
+      />
+    </span>
+  );
+}

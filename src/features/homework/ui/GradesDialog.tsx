@@ -1,0 +1,114 @@
+// The hand-ins of a class: dropped or chosen, graded as they come in, shown as a table of students and goals, as written answers to read one after
+// another, and as answers to lessons, summed up. Nothing leaves this page.
+import { useState } from 'react';
+import { ClipboardCheck } from 'lucide-react';
+import { plural } from '../../../base/words.ts';
+import { closeDialog } from '../../../ui/state/choices.ts';
+import { useGrading } from '../state/grading.ts';
+import { buildRoster } from '../submissions/hand-in-roster.ts';
+import type { JudgedBy } from '../job/grading-protocol.ts';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { ChooseHandIns, GradesFoot } from './GradesFoot.tsx';
+import { GradesTable } from './GradesTable.tsx';
+import { LessonTallies } from './LessonTallies.tsx';
+import { OtherFiles } from './OtherFiles.tsx';
+import { refusalOf, rowsOf, type Row } from './rows.ts';
+import { WrittenAnswers } from './WrittenAnswers.tsx';
+import './homework.css';
+import './grades.css';
+
+type View = 'table' | 'answers' | 'lessons' | 'files';
+
+interface ViewOption {
+  readonly value: View;
+  readonly label: string;
+  readonly there: boolean;
+}
+
+export function GradesDialog() {
+  const grading = useGrading();
+  const rows = rowsOf(grading);
+  const { otherFiles } = buildRoster(grading.handIns, grading.assignmentIds);
+  const written = rows.filter((r) => (r.graded?.answer ?? '') !== '');
+  const [chosen, setView] = useState<View>('table');
+  const views: readonly ViewOption[] = [
+    { value: 'table', label: `Students and goals (${rows.length})`, there: rows.length > 0 },
+    { value: 'answers', label: `Written answers (${written.length})`, there: written.length > 0 },
+    { value: 'lessons', label: `Answers in lessons (${grading.answers.length})`, there: grading.answers.length > 0 },
+    { value: 'files', label: `Ignored files (${otherFiles.length})`, there: otherFiles.length > 0 },
+  ];
+  const there = views.filter((v) => v.there);
+  const view = (there.find((v) => v.value === chosen) ?? there[0])?.value ?? null;
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title="Grade hand-ins"
+      width="full"
+      actions={grading.stage === 'idle' ? undefined : <GradesFoot grading={grading} rows={rows} lessons={view === 'lessons'} />}
+    >
+      {grading.stage === 'idle' || view === null ? (
+        <Nothing />
+      ) : (
+        <div className="grades">
+          <div className="grades-head">
+            {view !== 'lessons' && grading.assignment !== null && <About assignment={grading.assignment} rows={rows} />}
+            {there.length > 1 && <Segmented<View> label="What is shown" bare value={view} onChange={setView} options={there} />}
+          </div>
+          {grading.error !== '' && (
+            <p className="grades-error" role="alert">
+              {grading.error}
+            </p>
+          )}
+          {view === 'table' && <GradesTable rows={rows} goals={grading.assignment?.goals ?? []} open={grading.open?.id ?? null} />}
+          {view === 'answers' && <WrittenAnswers rows={written} question={grading.assignment?.question ?? ''} />}
+          {view === 'files' && <OtherFiles files={otherFiles} />}
+          {view === 'lessons' && <LessonTallies answers={grading.answers} />}
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+function Nothing() {
+  const error = useGrading((g) => g.error);
+  return (
+    <EmptyState
+      icon={ClipboardCheck}
+      title="Drop the hand-ins here"
+      text={
+        error === ''
+          ? 'Files, a folder, or the ZIP that your learning platform gives: Moodle, Canvas, Blackboard, Brightspace. They stay on this computer.'
+          : error
+      }
+      action={
+        <span className="grades-choose">
+          <ChooseHandIns />
+        </span>
+      }
+    />
+  );
+}
+
+function About({ assignment, rows }: { readonly assignment: JudgedBy; readonly rows: readonly Row[] }) {
+  const file = useGrading((g) => g.assignmentFile);
+  const passed = rows.filter((r) => r.graded?.grade.verdict === 'passed').length;
+  const refused = rows.filter((r) => refusalOf(r) !== '').length;
+  return (
+    <div className="grades-about">
+      <h3>{assignment.title}</h3>
+      <p>
+        {plural(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - refused - passed} did not
+        {refused > 0 && `, ${refused} cannot be graded`}.{' '}
+        <span className="kit-sentence">
+          {file === null
+            ? 'These goals come from the students’ files. Load your assignment file to verify them.'
+            : `Graded against ${file}.`}
+        </span>
+      </p>
+      {assignment.notice && <p className="kit-sentence">{assignment.notice}</p>}
+    </div>
+  );
+}

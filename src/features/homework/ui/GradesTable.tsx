@@ -1,0 +1,164 @@
+// Students and goals: a cell says when a goal was reached, and opens that moment; where it was not, the end of the run.
+import { memo } from 'react';
+import { Check, Copy, Minus, X } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/words.ts';
+import { chooseAsAssignment, openHandIn } from '../state/grading.ts';
+import { fileNameOf } from '../submissions/hand-in-roster.ts';
+import type { GradedHandIn } from '../job/grading-protocol.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
+import { goalsOfClass } from './goal-words.ts';
+import { refusalOf, type Row } from './rows.ts';
+
+interface TableProps {
+  readonly rows: readonly Row[];
+  readonly goals: readonly string[];
+  /** The hand-in that was looked at last. */
+  readonly open: number | null;
+}
+
+export function GradesTable({ rows, goals, open }: TableProps) {
+  const said = goalsOfClass(goals, rows);
+  return (
+    <div className="grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
+      <table>
+        <caption className="unseen">Which student reached which goal, and when in virtual time</caption>
+        <thead>
+          <tr>
+            <th scope="col">Student</th>
+            {said.map((goal, i) => (
+              <th key={i} scope="col">
+                {goal}
+              </th>
+            ))}
+            {said.length === 0 && <th scope="col">Result</th>}
+            <th scope="col">Actions</th>
+            <th scope="col">Notes</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <TableRow key={row.id} row={row} goals={said} isOpen={row.id === open} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: Row;
+  readonly goals: readonly string[];
+  readonly isOpen: boolean;
+}
+
+/** Rows are rebuilt with each batch of grades, so they are compared by value. A grade keeps its identity. */
+function sameProps(a: RowProps, b: RowProps): boolean {
+  const key = ({ row, goals, isOpen }: RowProps): string => JSON.stringify([{ ...row, graded: null }, goals, isOpen]);
+  return a.row.graded === b.row.graded && key(a) === key(b);
+}
+
+const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
+  return (
+    <tr data-looked={isOpen || undefined} data-verdict={row.graded?.grade.verdict}>
+      <th scope="row" title={row.path}>
+        {row.name}
+        {row.author !== '' && <small>the file says {row.author}</small>}
+      </th>
+      <Cells row={row} goals={goals} />
+      <td>{row.graded === null ? '' : <Acts graded={row.graded} />}</td>
+      <td className="grades-note">
+        <Notes row={row} />
+      </td>
+    </tr>
+  );
+}, sameProps);
+
+function Cells({ row, goals }: { readonly row: Row; readonly goals: readonly string[] }) {
+  const { graded } = row;
+  const why = refusalOf(row);
+  if (why !== '')
+    return (
+      <td colSpan={Math.max(1, goals.length)} className="grades-refused">
+        {why}
+      </td>
+    );
+  if (goals.length === 0) return <td>Not graded yet</td>;
+  return goals.map((goal, i) => {
+    const reached = graded?.grade.goals[i];
+    return (
+      <td key={i}>{graded === null ? '…' : <Cell row={row} goal={goal} event={reached?.event ?? null} at={reached?.at ?? null} />}</td>
+    );
+  });
+}
+
+interface CellProps {
+  readonly row: Row;
+  readonly goal: string;
+  readonly event: number | null;
+  readonly at: number | null;
+}
+
+function Cell({ row, goal, event, at }: CellProps) {
+  const says = `${row.name}: ${goal}`;
+  return (
+    <button
+      type="button"
+      className="grades-cell"
+      data-reached={event !== null}
+      aria-label={event === null ? `${says}: not reached. Open the end of the run` : `${says}: reached. Open the moment`}
+      onClick={() => void openHandIn(row.id, event === null ? null : event + 1)}
+    >
+      {event === null ? <X className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
+      {event === null ? 'not reached' : `${formatTime(at!)} ms`}
+    </button>
+  );
+}
+
+function Acts({ graded: { did, grade } }: { readonly graded: GradedHandIn }) {
+  if (grade.acts === 0) return <Minus className="kit-icon" aria-label="none" />;
+  const more = grade.acts - did.length;
+  return (
+    <Tooltip text={`${did.join(' · ')}${more > 0 ? ` · and ${more} more` : ''}`}>
+      <span className="grades-acts" tabIndex={0}>
+        {grade.acts}
+      </span>
+    </Tooltip>
+  );
+}
+
+function Notes({ row }: { readonly row: Row }) {
+  const { sameRun, sameStart, sameAnswer, late, graded, otherFiles } = row;
+  return (
+    <>
+      {sameRun.length > 0 && (
+        <span className="grades-same">
+          <Copy className="kit-icon" aria-hidden /> Same run as {sameRun.join(', ')}
+          {graded?.firstActs === '' && ' (few acts: may be chance)'}
+        </span>
+      )}
+      {sameStart.length > 0 && (
+        <span className="grades-same">
+          <Copy className="kit-icon" aria-hidden /> Begins with the same acts as {sameStart.join(', ')}
+        </span>
+      )}
+      {sameAnswer.length > 0 && (
+        <span className="grades-same">
+          <Copy className="kit-icon" aria-hidden /> Same answer as {sameAnswer.join(', ')}
+        </span>
+      )}
+      {graded?.altered === true && <span>Its copy of the assignment was changed.</span>}
+      {late && <span>Late.</span>}
+      {otherFiles.length > 0 && (
+        <span>Also submitted {otherFiles.length === 1 ? fileNameOf(otherFiles[0]!) : plural(otherFiles.length, 'other file')}.</span>
+      )}
+      {row.sharesName && <small className="grades-file">{row.path}</small>}
+      {row.mayBeAssignment && (
+        <Button size="sm" onClick={() => chooseAsAssignment(row.id)}>
+          Use as the assignment
+        </Button>
+      )}
+    </>
+  );
+}

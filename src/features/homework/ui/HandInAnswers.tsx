@@ -1,0 +1,52 @@
+// At the end of a lesson: what was answered as a file with one’s name in it, for a teacher who asked for it.
+import { useState } from 'react';
+import { FileCheck } from 'lucide-react';
+import type { Lesson } from '../../lessons/model/lesson.ts';
+import { plainText } from '../../../core/markdown/markup.ts';
+import { writeAnswers } from '../../lessons/state/answers.ts';
+import { download } from '../../../ui/state/files.ts';
+import type { LessonProgress } from '../../lessons/state/content-items.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { TextField } from '../../../ui/kit/Field.tsx';
+import './homework.css';
+
+export function HandInAnswers({ lesson, progress }: { readonly lesson: Lesson; readonly progress: LessonProgress }) {
+  const [open, setOpen] = useState(false);
+  const [name, setName] = useState('');
+  if (!open)
+    return (
+      <Button icon={FileCheck} tooltip="Your answers as a file, for your teacher" onClick={() => setOpen(true)}>
+        Hand in
+      </Button>
+    );
+  const author = name.trim();
+  return (
+    <form
+      className="task-foot"
+      onSubmit={(e) => {
+        e.preventDefault();
+        if (author !== '')
+          download(
+            `${author.replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ')} - ${lesson.id}.synod-answers.json`,
+            answersOf(lesson, progress, author),
+          );
+      }}
+    >
+      <TextField label="Your name" maxLength={200} value={name} autoFocus onChange={(e) => setName(e.target.value)} />
+      <Button type="submit" icon={FileCheck} disabled={author === ''}>
+        Save my answers
+      </Button>
+    </form>
+  );
+}
+
+function answersOf(lesson: Lesson, { answers }: LessonProgress, author: string): string {
+  const answered = lesson.stops.flatMap(({ question }, stop) => {
+    const chosen = answers[String(stop)];
+    if (question === null || chosen === undefined || chosen >= question.options.length) return [];
+    return [
+      { question: plainText(question.ask), options: question.options.map((o) => ({ text: plainText(o.text), right: o.right })), chosen },
+    ];
+  });
+  return writeAnswers({ author, lesson: lesson.title, answers: answered });
+}

@@ -1,0 +1,35 @@
+// What a class answered in lessons: by question, those first that most got wrong; and in each the wrong options first.
+import { Check, X } from 'lucide-react';
+import { tallyOf, type Answers } from '../../lessons/state/answers.ts';
+
+export function LessonTallies({ answers }: { readonly answers: readonly Answers[] }) {
+  return (
+    <ul className="grades-tallies">
+      {tallyOf(answers).map(({ lesson, question, students, options }) => (
+        <li key={`${lesson} ${question}`}>
+          <p className="kit-sentence">{lesson}</p>
+          <h3>{question}</h3>
+          <ol>
+            {options.map(({ text, right, chosenBy }) => (
+              <li key={text} data-right={right}>
+                {right ? <Check className="kit-icon" aria-label="right" /> : <X className="kit-icon" aria-label="wrong" />}
+                <span>
+                  {text}
+                  {chosenBy.length > 0 && <small>{chosenBy.join(', ')}</small>}
+                </span>
+                <span className="grades-share" aria-hidden>
+                  <span style={{ inlineSize: `${(100 * chosenBy.length) / Math.max(1, students)}%` }} />
+                </span>
+                <b>
+                  <span className="unseen">chosen by </span>
+                  {chosenBy.length}
+                  <span className="unseen"> of {students}</span>
+                </b>
+              </li>
+            ))}
+          </ol>
+        </li>
+      ))}
+    </ul>
+  );
+}

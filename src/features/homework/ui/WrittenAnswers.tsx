@@ -1,0 +1,37 @@
+// The written answers of a class, one after another, for reading.
+import { Play } from 'lucide-react';
+import { openHandIn } from '../state/grading.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import type { Row } from './rows.ts';
+
+export function WrittenAnswers({ rows, question }: { readonly rows: readonly Row[]; readonly question: string }) {
+  return (
+    <div className="grades-written">
+      {question !== '' && (
+        <p className="task-question" dir="auto">
+          {question}
+        </p>
+      )}
+      <ul>
+        {rows.map((row) => (
+          <li key={row.id}>
+            <h4>
+              {row.name}
+              {row.sameAnswer.length > 0 && <span className="grades-same">Same answer as {row.sameAnswer.join(', ')}</span>}
+              <Button
+                size="sm"
+                look="quiet"
+                icon={Play}
+                aria-label={`Open the run of ${row.name}`}
+                onClick={() => void openHandIn(row.id, null)}
+              >
+                Open
+              </Button>
+            </h4>
+            <p dir="auto">{row.graded!.answer}</p>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

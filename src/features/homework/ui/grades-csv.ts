@@ -1,0 +1,59 @@
+// What a class handed in as CSV: a row for each hand-in, with the virtual time at which each goal was reached; or for each answer in lessons, with who
+// chose it. Pure.
+import { tallyOf, type Answers } from '../../lessons/state/answers.ts';
+import { csvText, type Decimals } from '../../../ui/kit/csv.ts';
+import type { JudgedBy } from '../job/grading-protocol.ts';
+import { goalsOfClass } from './goal-words.ts';
+import type { Row } from './rows.ts';
+
+const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
+
+/** Keeps a list of similar hand-ins small enough for a spreadsheet cell. */
+export const MAX_CSV_NAMES = 300;
+
+export function gradesCsv(rows: readonly Row[], { goals }: JudgedBy, decimals: Decimals): string {
+  const head = ['student', 'name in the file', 'file', 'late', 'verdict', 'goals reached', 'goals'];
+  const tail = [
+    'acts',
+    'same run as',
+    'same first acts as',
+    'same answer as',
+    'assignment changed',
+    'written answer',
+    'why',
+    'student ID',
+    'other files',
+  ];
+  const millis = (at: number | null | undefined): number | null => (at === null || at === undefined ? null : at / 1000);
+  const lines = rows.map(({ graded, ...r }) => {
+    const reached = graded?.grade.goals ?? [];
+    return [
+      r.name,
+      graded?.grade.author ?? '',
+      r.path,
+      r.late ? 'late' : '',
+      VERDICTS[graded?.grade.verdict ?? 'refused'],
+      reached.filter((g) => g.event !== null).length,
+      goals.length,
+      ...goals.map((_, i) => millis(reached[i]?.at)),
+      graded?.grade.acts ?? null,
+      r.sameRun.join(', '),
+      r.sameStart.join(', '),
+      r.sameAnswer.join(', '),
+      graded?.altered === true ? 'yes' : '',
+      graded?.answer ?? '',
+      graded?.grade.why ?? r.refusal,
+      r.studentId,
+      r.otherFiles.join(', '),
+    ];
+  });
+  return csvText([[...head, ...goalsOfClass(goals, rows).map((g) => `${g} (ms)`), ...tail], ...lines], decimals);
+}
+
+export function talliesCsv(answers: readonly Answers[], decimals: Decimals): string {
+  const head = ['lesson', 'question', 'answer', 'right', 'chosen by', 'of', 'students'];
+  const lines = tallyOf(answers).flatMap(({ lesson, question, students, options }) =>
+    options.map((o) => [lesson, question, o.text, o.right ? 'right' : 'wrong', o.chosenBy.length, students, o.chosenBy.join(', ')]),
+  );
+  return csvText([head, ...lines], decimals);
+}

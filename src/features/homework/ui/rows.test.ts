@@ -1,0 +1,103 @@
+// The table of a class: whose hand-in it is, which are alike, and all of it for spreadsheets.
+import { describe, expect, it } from 'vitest';
+import type { HandIn } from '../submissions/hand-ins.ts';
+import type { GradedHandIn } from '../job/grading-protocol.ts';
+import { gradesCsv, talliesCsv } from './grades-csv.ts';
+import { refusalOf, rowsOf, type Row } from './rows.ts';
+
+const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
+const JUDGED_BY = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
+
+const graded = (id: number, author: string, acts: string, firstActs: string, answer = ''): GradedHandIn => ({
+  id,
+  grade: { author, verdict: 'passed', acts: 5, goals: [{ goal: 'no-op 8', event: 300, at: 1_500 }], why: 'Every goal is reached.' },
+  answer,
+  did: [],
+  acts,
+  firstActs,
+  altered: false,
+  tip: 400,
+});
+const file = (path: string, student = ''): HandIn => ({
+  path,
+  student,
+  studentKey: student,
+  studentId: '',
+  kind: 'trace',
+  size: 2,
+  inArchive: false,
+  inputIndex: 0,
+  late: false,
+  text: '{}',
+  refusal: '',
+});
+
+const rows = rowsOf({
+  handIns: [
+    file('a.synod.json', 'lovelaceada'),
+    file('b.synod.json'),
+    file('c.synod.json', 'Cem Kaya'),
+    { ...file('d.pdf', 'Dana Öz'), kind: 'unusable', text: null, refusal: 'd.pdf is a PDF.' },
+    file('assignment.synod.json'),
+  ],
+  graded: new Map([
+    [0, graded(0, 'Ada Lovelace', 'abcde', 'abcd', ANSWER)],
+    [1, graded(1, 'Ben Müller', 'abcde', 'abcd', 'No.')],
+    [2, graded(2, 'Ada Lovelace', 'abcdx', 'abcd', ANSWER.toUpperCase())],
+  ]),
+  assignmentIds: [4],
+});
+const row = (name: string): Row => rows.find((r) => r.name === name)!;
+
+describe('the rows of a class', () => {
+  it('are one for each student, by the platform’s name or else the file’s, and none for the assignment itself', () => {
+    expect(rows.map((r) => r.name)).toEqual(['Ben Müller', 'Cem Kaya', 'Dana Öz', 'lovelaceada']);
+    expect(row('Cem Kaya').author).toBe('Ada Lovelace');
+    expect(row('lovelaceada').author).toBe('');
+    expect(refusalOf(row('Dana Öz'))).toBe('d.pdf is a PDF.');
+  });
+
+  it('name who did the same, who began with the same acts, and who wrote the same', () => {
+    expect(row('lovelaceada')).toMatchObject({ sameRun: ['Ben Müller'], sameStart: ['Cem Kaya'], sameAnswer: ['Cem Kaya'] });
+    expect(row('Cem Kaya')).toMatchObject({ sameRun: [], sameStart: ['lovelaceada', 'Ben Müller'], sameAnswer: ['lovelaceada'] });
+    expect(row('Dana Öz')).toMatchObject({ sameRun: [], sameStart: [], sameAnswer: [] });
+  });
+
+  it('shorten long lists of identical runs, and never name the student’s own second file', () => {
+    const handIns = Array.from({ length: 9 }, (_, i) => file(`${i}.json`, `S${i % 8}`));
+    const [first] = rowsOf({ handIns, graded: new Map(handIns.map((_, i) => [i, graded(i, '', 'abcde', 'abcd')])), assignmentIds: [] });
+    expect(first).toMatchObject({ sameRun: ['S1', 'S2', 'S3', 'S4', 'S5', 'and 2 more'], sameStart: [], sharesName: true });
+  });
+
+  it('keep the released CSV columns in place', () =>
+    expect(gradesCsv(rows, JUDGED_BY, '1.5').split('\n')[0]).toBe(
+      '\uFEFFstudent,name in the file,file,late,verdict,goals reached,goals,Slot 8 is filled with a no-op (ms),' +
+        'acts,same run as,same first acts as,same answer as,assignment changed,written answer,why,student ID,other files',
+    ));
+
+  it('go into spreadsheets of both kinds', () => {
+    const lines = gradesCsv(rows, JUDGED_BY, '1,5').split('\n');
+    expect(lines[0]).toContain('goals;Slot 8 is filled with a no-op (ms);acts');
+    expect(lines[1]).toMatch(/^Ben Müller;Ben Müller;b\.synod\.json;;passed;1;1;1,5;5;lovelaceada;Cem Kaya;/);
+    expect(lines[3]).toContain('cannot be judged');
+  });
+});
+
+it('answers in lessons go into one, wrong ones first, and nothing of them is computed', () => {
+  const options = [
+    { text: 'Yes', right: true },
+    { text: '=1+1', right: false },
+  ];
+  const answers = (author: string, chosen: number) => ({
+    format: 'synod-answers' as const,
+    version: 1 as const,
+    author,
+    lesson: 'Quorums',
+    answers: [{ question: 'May it, or not?', options, chosen }],
+  });
+  expect(
+    talliesCsv([answers('Ada', 1), answers('Ben', 0), answers('Cem', 1)], '1.5')
+      .split('\n')
+      .slice(1, 3),
+  ).toEqual([`Quorums,"May it, or not?",'=1+1,wrong,2,3,"Ada, Cem"`, 'Quorums,"May it, or not?",Yes,right,1,3,Ben']);
+});

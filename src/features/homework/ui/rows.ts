@@ -1,0 +1,140 @@
+// The table of a class as data: a row for each hand-in, by name, with what its file says, how it was graded, and with which others it agrees. Pure.
+import type { GradingState } from '../state/grading.ts';
+import { buildRoster, fileNameOf } from '../submissions/hand-in-roster.ts';
+import type { GradedHandIn } from '../job/grading-protocol.ts';
+
+export interface Row {
+  readonly id: number;
+  /** By the learning platform; where it does not say, by the file, and last by its name. */
+  readonly name: string;
+  /** Who the file says made it, where that is somebody else’s name. */
+  readonly author: string;
+  readonly studentId: string;
+  readonly path: string;
+  /** Another row has the same name, so the table also shows the path. */
+  readonly sharesName: boolean;
+  /** Paths of the student's files that are not graded. */
+  readonly otherFiles: readonly string[];
+  /** A challenge that belongs to no known student, and so may be the teacher's. */
+  readonly mayBeAssignment: boolean;
+  readonly late: boolean;
+  /** Null: not yet, or it cannot be read, and `refusal` says why. */
+  readonly graded: GradedHandIn | null;
+  readonly refusal: string;
+  /** Names of those with every act at the very same moment. */
+  readonly sameRun: readonly string[];
+  /** Names of those who began with the very same acts, and went on in another way. */
+  readonly sameStart: readonly string[];
+  /** Names of those with the same written answer. */
+  readonly sameAnswer: readonly string[];
+}
+
+/** Lists of similar hand-ins are cut after `maxNames`, because a whole class may find the same short solution. */
+export function rowsOf(
+  { handIns, graded, assignmentIds }: Pick<GradingState, 'handIns' | 'graded' | 'assignmentIds'>,
+  maxNames = 5,
+): readonly Row[] {
+  const { submissions, otherFiles } = buildRoster(handIns, assignmentIds);
+  const named = submissions.map((file) => {
+    const result = graded.get(file.id) ?? null;
+    return { ...file, graded: result, name: nameOf(file, result?.grade.author ?? ''), owner: file.studentKey || file.id };
+  });
+  const byName = groupBy(named, ({ name }) => name);
+  const otherFilesByStudent = groupBy(otherFiles, ({ studentKey }) => studentKey);
+  const sameRun = studentsBy(named, (g) => g.acts);
+  const sameStart = studentsBy(named, (g) => g.firstActs);
+  const sameAnswer = studentsBy(named, (g) => squeezed(g.answer));
+  return named
+    .map((file): Row => {
+      const { id, name, studentId, studentKey, path, late, graded: result, refusal } = file;
+      const self: Students = new Map([[file.owner, name]]);
+      return {
+        id,
+        name,
+        author: isOther(handIns[id]!.student || name, result?.grade.author ?? '') ? result!.grade.author : '',
+        studentId,
+        path,
+        sharesName: (byName.get(name)?.length ?? 0) > 1,
+        otherFiles: (otherFilesByStudent.get(studentKey) ?? []).map((other) => other.path),
+        mayBeAssignment: file.kind === 'challenge' && studentKey === '',
+        late,
+        graded: result,
+        refusal,
+        sameRun: namesExcept(sameRun(file), self, maxNames),
+        sameStart: namesExcept(sameStart(file), sameRun(file), maxNames),
+        sameAnswer: namesExcept(sameAnswer(file), self, maxNames),
+      };
+    })
+    .sort((a, b) => COLLATOR.compare(a.name, b.name) || a.id - b.id);
+}
+
+const COLLATOR = new Intl.Collator(undefined, { numeric: true });
+
+interface Named {
+  /** The student's key, or the file's ID if the student is unknown. */
+  readonly owner: string | number;
+  readonly name: string;
+  readonly graded: GradedHandIn | null;
+}
+
+/** Names by owner. */
+type Students = ReadonlyMap<Named['owner'], string>;
+
+/** Items with the key '' are left out. */
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key !== '' && !groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(item);
+  }
+  return groups;
+}
+
+/** Returns a lookup of the students whose hand-ins have the same key as a given hand-in. */
+function studentsBy(all: readonly Named[], keyOf: (graded: GradedHandIn) => string): (file: Named) => Students {
+  const lookup = new Map<Named, Students>();
+  for (const group of groupBy(all, ({ graded }) => (graded === null ? '' : keyOf(graded))).values()) {
+    const students = new Map(group.map(({ owner, name }) => [owner, name]));
+    for (const file of group) lookup.set(file, students);
+  }
+  return (file) => lookup.get(file) ?? new Map();
+}
+
+/** `excluded` must be a subset of `students`, unless `students` is empty. */
+function namesExcept(students: Students, excluded: Students, maxNames: number): readonly string[] {
+  const count = students.size - excluded.size;
+  const names: string[] = [];
+  for (const [owner, name] of students) {
+    if (names.length >= Math.min(count, maxNames)) break;
+    if (!excluded.has(owner)) names.push(name);
+  }
+  return count > maxNames ? [...names, `and ${count - maxNames} more`] : names;
+}
+
+/** Why the hand-in cannot be judged; '': it can, or it has not been yet. */
+export const refusalOf = ({ graded, refusal }: Row): string => (graded?.grade.verdict === 'refused' ? graded.grade.why : refusal);
+
+const nameOf = (h: { readonly student: string; readonly path: string }, author: string): string =>
+  h.student || author || fileNameOf(h.path).replace(/\.synod(\.json)?$/, '');
+
+/** An answer of a few words may well be the same by chance. */
+const SHORT = 40;
+const squeezed = (text: string): string => {
+  const plain = text.toLowerCase().replace(/\s+/g, ' ').trim();
+  return plain.length < SHORT ? '' : plain;
+};
+
+/** `lovelaceada` and `Ada Lovelace` are one person: all letters of the one are in the other. */
+function isOther(name: string, author: string): boolean {
+  const letters = (text: string): string =>
+    [
+      ...text
+        .toLowerCase()
+        .normalize('NFKD')
+        .replace(/[^\p{L}\p{N}]/gu, ''),
+    ]
+      .sort()
+      .join('');
+  return author !== '' && author !== name && letters(name) !== letters(author);
+}

@@ -1,0 +1,52 @@
+// The log of another program as a space–time diagram, to look at and to take away.
+import { useMemo } from 'react';
+import { Download } from 'lucide-react';
+import { plural } from '../../../base/words.ts';
+import { closeDialog } from '../../../ui/state/choices.ts';
+import { download } from '../../../ui/state/files.ts';
+import { useOtherLog } from '../state/other-log.ts';
+import type { OtherLog } from '../../../core/trace/other-log.ts';
+import { otherLogPicture } from '../model/other-log-picture.ts';
+import { toSvg } from '../../../core/view/picture/to-svg.ts';
+import { PicturePreview } from '../../export/ui/PicturePreview.tsx';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import './other-log.css';
+
+const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
+
+export function OtherLogDialog() {
+  const { name, log } = useOtherLog();
+  return log === null ? null : <Drawn name={name} log={log} />;
+}
+
+function Drawn({ name, log }: { readonly name: string; readonly log: OtherLog }) {
+  const picture = useMemo(() => otherLogPicture(log, name, pageTheme()), [log, name]);
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title={name}
+      width="full"
+      text={`The log of another program: ${plural(log.events.length, 'event')} of ${plural(log.hosts.length, 'host')}. Time runs downwards; an arrow goes to the first event that knows of another host’s.`}
+      actions={
+        <Button icon={Download} onClick={() => download(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture), 'image/svg+xml')}>
+          Save as SVG
+        </Button>
+      }
+    >
+      <div className="other-log" tabIndex={0} role="region" aria-label="Diagram">
+        <div style={{ width: picture.width }}>
+          <PicturePreview picture={picture} look="other-log-picture" />
+        </div>
+        <ol className="unseen">
+          {log.events.map((e, i) => (
+            <li key={i}>
+              {e.host}: {e.says}
+            </li>
+          ))}
+        </ol>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,65 @@
+// The lesson that is open given as a lecture: its run up to its last stop, with a cue at each. Loaded when a lecture needs it.
+import { cuesOfLesson, withQuestionInNotes } from '../../lessons/model/cues-of-lesson.ts';
+import { LESSONS } from '../../lessons/model/index.ts';
+import type { Lesson } from '../../lessons/model/lesson.ts';
+import { lastStops } from '../../lessons/model/script.ts';
+import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { attempt } from '../../../ui/state/actions.ts';
+import { useChoices } from '../../../ui/state/choices.ts';
+import { engine } from '../../../ui/state/engine.ts';
+import { openKept } from '../../../ui/state/files.ts';
+import { eventsOnEarlierEngine, openLessonRun } from '../../lessons/state/lesson-engine.ts';
+import { useOwnLessons } from '../../lessons/state/own-lessons.ts';
+import { readOwn } from '../../lessons/state/read-own.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+
+/** Where the lesson goes on with another run. */
+export interface Further {
+  readonly lesson: Lesson;
+  readonly stop: number;
+}
+
+export function openLesson(): Further | null {
+  const { lesson: id, lessonAt, lessons } = useChoices.getState();
+  const lesson = LESSONS.find((l) => l.id === id) ?? readOwn(id)?.lesson ?? null;
+  return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
+}
+
+/** What follows a run that was given before the page was loaded again. Its title names the lesson, and its cues name the stops. */
+export function furtherOf({ title, bookmarks }: RunFrame): Further | null {
+  const own = useOwnLessons.getState().lessons.flatMap(({ id }) => readOwn(id)?.lesson ?? []);
+  const lesson = [...LESSONS, ...own].find((l) => l.title === title);
+  if (lesson === undefined) return null;
+  const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === s.title));
+  return shown < 0
+    ? null
+    : after(
+        lesson,
+        lastStops(lesson).find((s) => s >= shown)!,
+      );
+}
+
+const after = (lesson: Lesson, last: number): Further | null => (last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null);
+
+/** Opens the run of that stop with its cues; null where it was not opened. `further`: what follows it in another run. */
+export async function giveLesson({ lesson, stop }: Further): Promise<{ readonly further: Further | null } | null> {
+  const last = lastStops(lesson).find((s) => s >= stop)!;
+  const opened = await openLessonRun(lesson, last);
+  if (!opened.ok) return null;
+  await attempt('The lesson has no cues', async () => {
+    const { cues } = cuesOfLesson(lesson, stop, await eventsOnEarlierEngine(lesson));
+    const supported = useRunState.getState().earlierEngine === 3 ? cues.map(withQuestionInNotes) : cues;
+    for (const cue of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });
+  });
+  return { further: after(lesson, last) };
+}
+
+/** Opens the run that came before this stop, with all that was done in it. Where the browser has not kept it, it is made again. */
+export async function reopenRunBefore({ lesson, stop }: Further, id: string): Promise<boolean> {
+  const stored = useRunState.getState().run?.storage.kind === 'indexeddb';
+  const runs = stored ? await engine.request('runs').catch(() => []) : [];
+  if (!runs.some((r) => r.id === id)) return (await giveLesson({ lesson, stop: stop - 1 })) !== null;
+  return (await openKept(id, lesson.title, { forLesson: true })).ok;
+}
+
+const FIRST_BRANCH = 1;

@@ -1,0 +1,191 @@
+// The lecturer's panel: what the class reads now, the notes that only the lecturer reads, the answer that is due, and what comes next.
+import { useEffect, useState } from 'react';
+import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { bookmarkHere, edit } from '../../../ui/state/bookmarks.ts';
+import { cueAt } from '../state/cues.ts';
+import { end, goBack, goOn, reveal, skip, stands, useLecture, type LectureState } from '../state/lecture.ts';
+import { useProjector } from '../state/projector.ts';
+import { present } from '../state/projector-window.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import './lecture.css';
+
+export function Desk() {
+  const run = useRunState((s) => s.run);
+  const event = useRunState((s) => s.frame?.event);
+  const lecture = useLecture();
+  if (run === null || event === undefined) return null;
+  const cue = cueAt(run, event);
+  const { due, next } = stands(event, lecture);
+  return (
+    <section className="kit-panel desk" aria-label="Lecture" data-part="lecture">
+      <header className="desk-head">
+        <Presentation className="kit-icon" aria-hidden />
+        <b>Lecture</b>
+        <Minutes since={lecture.began} />
+        <IconButton icon={X} label="End the lecture" look="quiet" size="sm" onClick={end} />
+      </header>
+      <Window />
+      <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next cue">
+        {lecture.opening ? (
+          <p className="desk-note">The lesson’s run is being opened.</p>
+        ) : cue === undefined ? (
+          run.bookmarks.length === 0 ? (
+            <NoCues readOnly={run.readOnly} />
+          ) : (
+            <p className="desk-note">Before the first cue. The class sees the cluster, and a sentence on what happens.</p>
+          )
+        ) : (
+          <Now cue={cue} here={cue.event === event} answered={due === undefined} readOnly={run.readOnly} />
+        )}
+        {!lecture.opening && <Next next={next} lesson={lecture.further} any={run.bookmarks.length > 0} />}
+      </div>
+      <footer className="desk-foot">
+        <Button icon={ArrowLeft} keys="cueBack" tooltip="Exactly to what was shown before the last press" onClick={() => void goBack()}>
+          Back
+          <KeyHint of="cueBack" />
+        </Button>
+        {due !== undefined && next !== undefined && (
+          <IconButton icon={SkipForward} label="To the next cue without the answer" look="quiet" onClick={() => void skip()} />
+        )}
+        <Button
+          look="primary"
+          icon={due === undefined ? ArrowRight : Eye}
+          keys="cueNext"
+          disabled={due === undefined && next === undefined && lecture.further === null}
+          onClick={() => void (due === undefined ? goOn() : reveal())}
+        >
+          {due === undefined ? 'Next cue' : 'Reveal'}
+          <KeyHint of="cueNext" />
+        </Button>
+      </footer>
+    </section>
+  );
+}
+
+/** The window for the projector: what to do with it, or what has become of it. */
+function Window() {
+  const { state } = useProjector();
+  if (state === 'open')
+    return (
+      <p className="desk-note desk-window">
+        The projector’s window is open. Move it to the projector, and press F there for the full screen.
+      </p>
+    );
+  if (state === 'opening') return <p className="desk-note desk-window">The projector’s window is opening.</p>;
+  return (
+    <Status as="div" className="desk-window" data-tone="warn">
+      <p>
+        {state === 'blocked'
+          ? 'The browser has blocked the window for the projector. Allow pop-ups for this page at the address bar, and press again.'
+          : 'The projector’s window is closed. Nothing here has changed.'}
+      </p>
+      <Button size="sm" icon={MonitorUp} onClick={() => present('two')}>
+        Open it
+      </Button>
+      <Button size="sm" icon={Presentation} onClick={() => present('one')}>
+        Use this window
+      </Button>
+    </Status>
+  );
+}
+
+interface NowProps {
+  readonly cue: BookmarkFrame;
+  /** Its own moment is shown. */
+  readonly here: boolean;
+  readonly answered: boolean;
+  readonly readOnly: boolean;
+}
+
+function Now({ cue, here, answered, readOnly }: NowProps) {
+  const { title, text, question } = cue;
+  return (
+    <section aria-label="Now">
+      <h2 className="desk-sentence">
+        {title}
+        {!readOnly && <IconButton icon={Pencil} label="Edit this cue" look="quiet" size="sm" onClick={() => edit(cue)} />}
+      </h2>
+      {!here && (
+        <p className="desk-note">
+          The run has gone on since. The class reads what happens{question === undefined ? '' : ', and the question'}.
+        </p>
+      )}
+      {text !== '' && <p className="desk-text">{text}</p>}
+      {question !== undefined && (
+        <div className="desk-question">
+          <p>
+            <b>{question.ask}</b>
+          </p>
+          <ul>
+            {question.answers.map((a, i) => (
+              <li key={i} data-right={a.right || undefined}>
+                {a.right && <Check className="kit-icon" aria-label="Right:" />}
+                {a.text}
+              </li>
+            ))}
+          </ul>
+          {question.why !== '' && <p>{question.why}</p>}
+          <p className="desk-note">{answered ? 'The class sees the answer.' : 'The class sees the question without the answer.'}</p>
+        </div>
+      )}
+    </section>
+  );
+}
+
+interface NextProps {
+  readonly next: BookmarkFrame | undefined;
+  /** After the last cue of this run. */
+  readonly lesson: LectureState['further'];
+  readonly any: boolean;
+}
+
+function Next({ next, lesson, any }: NextProps) {
+  if (next === undefined && lesson !== null)
+    return (
+      <section className="desk-next" aria-label="Next">
+        <h3>Next, in another run of the lesson</h3>
+        <p>{lesson.lesson.stops[lesson.stop]!.title}</p>
+      </section>
+    );
+  if (next === undefined) return any ? <p className="desk-next desk-note">No cue comes after this one.</p> : null;
+  return (
+    <section className="desk-next" aria-label="Next">
+      <h3>Next, at {formatTime(next.at)} ms</h3>
+      <p>{next.title}</p>
+      {next.question !== undefined && <p className="desk-note">{next.question.ask}</p>}
+    </section>
+  );
+}
+
+const NoCues = ({ readOnly }: { readonly readOnly: boolean }) => (
+  <EmptyState
+    icon={BookmarkPlus}
+    title="No cues yet"
+    text="A cue is a bookmark: a moment, a sentence for the class, and a question if you like. Or begin a lesson and press Present there: its stops are cues."
+    action={
+      <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkHere()}>
+        Make one of this moment
+      </Button>
+    }
+  />
+);
+
+const MINUTE_MILLIS = 60_000;
+
+/** For how long the lecture has been going on. */
+function Minutes({ since }: { readonly since: number }) {
+  const [minutes, setMinutes] = useState(0);
+  useEffect(() => {
+    const count = (): void => setMinutes(Math.floor((Date.now() - since) / MINUTE_MILLIS));
+    count();
+    const timer = setInterval(count, 5_000);
+    return () => clearInterval(timer);
+  }, [since]);
+  return <span className="desk-minutes">{minutes} min</span>;
+}

@@ -1,0 +1,43 @@
+// How one presents to a class: with a window for the projector, in this window, or this page in large letters.
+import { ALargeSmall, MonitorUp, Presentation } from 'lucide-react';
+import { togglePresenter, useChoices } from '../../../ui/state/choices.ts';
+import { present } from '../state/projector-window.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Menu } from '../../../ui/kit/Menu.tsx';
+
+export function PresentMenu() {
+  const presenter = useChoices((c) => c.presenter);
+  return (
+    <Menu
+      align="end"
+      items={[
+        {
+          label: 'Two screens',
+          sentence: 'Opens a window for the projector. Your notes, the next cue and the time track stay in this one.',
+          icon: MonitorUp,
+          keys: 'lecture',
+          run: () => present('two'),
+        },
+        {
+          label: 'One screen',
+          sentence: 'This window shows what the class sees: the cluster, a sentence, the question. Esc ends it.',
+          icon: Presentation,
+          run: () => present('one'),
+        },
+        'line',
+        {
+          label: 'Large letters',
+          sentence: 'The whole page, to be read from the last row.',
+          icon: ALargeSmall,
+          keys: 'present',
+          checked: presenter,
+          run: togglePresenter,
+        },
+      ]}
+    >
+      <Button icon={Presentation} pressed={presenter} aria-label="Present">
+        <span className="shell-wide">Present</span>
+      </Button>
+    </Menu>
+  );
+}

@@ -1,0 +1,183 @@
+// Every statement that "What a checkpoint holds" makes about its run, held against the run of the real engine at that stop.
+import { describe, expect, it } from 'vitest';
+import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
+import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import type { World } from '../../../../core/sim/world.ts';
+import { courseLesson } from '../index.ts';
+import { applied, flying, knows, leads, same, synced, told, up, vote } from '../reading-testing.ts';
+import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+
+const checkpoints = courseLesson('checkpoints');
+
+/** The records on a node’s disk, in order: `identity`, `promise`, `vote 6`, `checkpoint 5`; `unsynced` behind what is not safe. */
+function disk(w: World, node: number): string[] {
+  const { rows, durable } = w.node(node).disk;
+  return Array.from({ length: rows.length }, (_, i) => {
+    const { record: r } = rows.get(i)!;
+    const what = r.type === 'vote' ? ` ${r.slot}` : r.type === 'checkpoint' ? ` ${r.checkpoint.index}` : '';
+    return `${r.type}${what}${i < durable ? '' : ' unsynced'}`;
+  });
+}
+const taking = (w: World, node: number): number => w.node(node).node.taking?.index ?? 0;
+const floor = (w: World, node: number): number => w.node(node).node.log.floor;
+const checkpoint = (w: World, node: number): Checkpoint => w.node(node).node.checkpoint!;
+const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findLastIndex((t) => pattern.test(t))]!.at;
+
+const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+  open: {
+    'n1, n2 and n3 have applied slots 1 to 4.': ({ world: w }) =>
+      same(applied(w, 1, 2, 3), [4, 4, 4]) &&
+      [1, 2, 3].every((n) => same(disk(w, n), ['identity', 'promise', 'vote 1', 'vote 2', 'vote 3', 'vote 4'])),
+    'What must be in a checkpoint of slot 5, so that slots 1 to 5 may be forgotten?': 'reasoning',
+  },
+  content: {
+    'n1 has applied slot 5 and begins a checkpoint of it.': (at) =>
+      same(applied(at.world, 1), [5]) &&
+      taking(at.world, 1) === 5 &&
+      at.told.at(-1)!.includes('It begins a checkpoint of slot 5, the last that it has applied (434 bytes)'),
+    'n1’s promise is written with it.': 'reasoning',
+    'It holds what n1 has applied, and nothing else.': ({ world: w }) =>
+      w.node(1).node.taking!.digest === w.node(1).node.machine.digest() && w.node(1).node.taking!.state.items.length === 5,
+    'n1 has not asked the others.': ({ world: w, records }) =>
+      records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') && [2, 3].every((n) => !knows(w, n, 5)),
+    'Writing it takes n1 a while.': ({ world: w }) => Math.round((w.node(1).timers.get('checkpoint')!.dueAt - w.now) / 1000) === 85,
+    'When may it cut slots 1 to 5 off its log?': 'reasoning',
+  },
+  alone: {
+    'n1’s checkpoint is synced, and n1 has cut its log up to slot 5.': ({ world: w }) =>
+      floor(w, 1) === 5 && same(disk(w, 1), ['identity', 'vote 6', 'checkpoint 5']),
+    'Its vote in slot 6 lies above the cut and stays.': ({ world: w }) => vote(w, 1, 6) === '1.n1 f=6',
+    'n2 has taken a checkpoint of slot 5 by itself, and n3 has not even applied that slot.': ({ world: w, records }) =>
+      records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') &&
+      disk(w, 2).at(-1) === 'checkpoint 5 unsynced' &&
+      w.isCut(1, 3) &&
+      same(applied(w, 3), [4]),
+    'n1’s and n2’s checkpoints are equal.': ({ world: w }) => checkpoint(w, 1).digest === w.node(2).node.taking!.digest,
+    'n2’s checkpoint is written and not yet synced.': ({ world: w }) => disk(w, 2).at(-1) === 'checkpoint 5 unsynced',
+    'n2 crashes now.': 'reasoning',
+  },
+  whole: {
+    'n2 crashed and is back.': ({ world: w }) => up(w, 2),
+    'Its log was whole: it applied slots 1 to 5 again and lacks nothing.': (at) =>
+      told(at, /^n2 crashes: .* 1 record that was not synced is left on the disk, torn\.$/) &&
+      told(at, /^n2 restarts from its disk: .* It cuts a torn record off the end of its log/) &&
+      told(at, /^n2 restarts from its disk: .* It applies slots 1–5\./) &&
+      ['vote 1', 'vote 5', 'vote 6'].every((r) => disk(at.world, 2).includes(r)) &&
+      same(applied(at.world, 2), [7]),
+    'n3 lags: a failed link cost it slot 6.': ({ world: w }) => vote(w, 3, 6) === '' && knows(w, 1, 6) && knows(w, 2, 6),
+    'It knows that slot 7 is chosen, so it has a gap at slot 6.': ({ world: w }) =>
+      vote(w, 3, 7) === '1.n1 g=7' && knows(w, 3, 7) && !knows(w, 3, 6),
+    'n3 is taking a checkpoint.': ({ world: w }) => taking(w, 3) === 5,
+    'It will end at slot 5, though n3 knows that slot 7 is chosen.': ({ world: w }) => taking(w, 3) === 5 && same(applied(w, 3), [5]),
+  },
+  answer: {
+    'n1 has applied h=8 in slot 8, and its answer to you is on its way.': ({ world: w }) =>
+      same(applied(w, 1), [8]) && w.flights().some((f) => f.message.type === 'Reply' && f.from === 1),
+    'n1’s checkpoint of slot 8 is synced already, and its log is cut up to there.': ({ world: w }) =>
+      checkpoint(w, 1).index === 8 && floor(w, 1) === 8,
+    'You will send h=8 again under its old number.': ({ world: w }) =>
+      same(disk(w, 1), ['identity', 'checkpoint 8']) && checkpoint(w, 1).state.sessions.some(([, sequence]) => sequence === 5),
+  },
+  once: {
+    'n1 came back from its checkpoint alone, and leads 2.n1.': (at) =>
+      leads(at.world, 1, '2.n1') && told(at, /^n1 starts an election with 2\.n1: .* voted for from slot 9 on/),
+    'n2 and n3 lacked slot 8, and were given its checkpoint.': (at) =>
+      [2, 3].every(
+        (n) =>
+          told(at, new RegExp(`^n${n} asks n1 for the chosen entries from slot 8 on`)) &&
+          told(at, new RegExp(`^n1 sends n${n} its checkpoint of slot 8 \\(512 bytes\\)`)) &&
+          checkpoint(at.world, n).index === 8,
+      ),
+    'You sent h=8 to n2 this time.': (at) =>
+      at.world.config.clientTimeoutMicros === 400_000 && told(at, /^You have no answer in time: .* The same request, you#5, goes to n2\.$/),
+    'n2 had never applied slot 8 itself, but your number was in the table that came with the checkpoint.': (at) =>
+      at.records.every((r) => r.notes.every((n, i) => n.kind !== 'apply' || n.slot !== 8 || (r.noteActors?.[i] ?? r.actor) === 1)) &&
+      told(at, /^n2 has applied you#5 before: it sends the answer that it has stored, and proposes nothing\.$/),
+    'So far n1 went on while it wrote.': 'reasoning',
+    'When a checkpoint is blocking, n1 handles nothing else for 110 ms.': 'reasoning',
+  },
+  blocking: {
+    'i=9 and j=10 were answered after 41 ms and 42 ms, k=11 after 152 ms: its votes waited for 110 ms, until n1’s checkpoint was finished.':
+      (at) => {
+        const begun = timeOf(at, /It begins a checkpoint of slot 10, .* it handles nothing until it is serialised\.$/);
+        return (
+          told(at, /after 41 ms: i=9 is done/) &&
+          told(at, /after 42 ms: j=10 is done/) &&
+          told(at, /after 152\.352 ms: k=11 is done/) &&
+          Math.round((timeOf(at, /^n1 knows that k=11 is chosen in slot 11/) - begun) / 1000) === 110 &&
+          at.records.some((r, i) => r.at === begun && /^n1 is busy: n2’s Accepted waits its turn\.$/.test(at.told[i]!))
+        );
+      },
+  },
+  idle: {
+    'You sent l=12, and it was answered as always.': (at) => told(at, /after 41 ms: l=12 is done/),
+    'Then n1 applied nothing for 50 ms, and only now begins its checkpoint of slot 12, in the background.': (at) =>
+      taking(at.world, 1) === 12 &&
+      at.world.now - timeOf(at, /^n1 knows that l=12 is chosen/) === 50_000 &&
+      at.world.node(1).busyUntil <= at.world.now,
+    'n3 crashes.': 'reasoning',
+    'How long do n1 and n2 keep their logs?': 'reasoning',
+  },
+  coordinated: {
+    'n1 named slot 13.': (at) => told(at, /^n1 names slot 13: every node takes a checkpoint there\./),
+    'Soon it and n2 had a checkpoint there, but n3 is down.': (at) =>
+      told(at, /^n1’s checkpoint of slot 13 is synced\./) &&
+      told(at, /^n1 hears that n2 has a checkpoint of slot 13\.$/) &&
+      !up(at.world, 3),
+    'After 400 ms the two were enough, a quorum, and n1 has cut its log.': (at) =>
+      at.world.now - timeOf(at, /^n1 names slot 13/) === 400_000 &&
+      at.told.at(-1)!.startsWith('n1 cuts its log up to slot 13: a quorum has a checkpoint there') &&
+      same(flying(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
+    'Safety does not depend on it: n3 will be given the checkpoint.': 'reasoning',
+  },
+};
+
+describe('What a checkpoint holds', () => {
+  checkpoints.stops.forEach((stop, i) => {
+    it(`says what is so at “${stop.title}”`, () => {
+      expect(unproved(stop, runTo(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
+    });
+  });
+
+  it('counts right what is in the checkpoint of slot 5: five keys with versions, two sessions, three members, and the promise with it', () => {
+    const { world } = runTo(checkpoints, 2);
+    const { index, bytes, state, configurations } = checkpoint(world, 1);
+    expect([index, bytes]).toEqual([5, 434]);
+    expect(state.items).toEqual([
+      ['a', '1', 1],
+      ['b', '2', 1],
+      ['c', '3', 1],
+      ['d', '4', 1],
+      ['e', '5', 1],
+    ]);
+    expect(state.sessions.map(([, sequence, result]) => [sequence, result.version])).toEqual([
+      [3, 1],
+      [2, 1],
+    ]);
+    expect(configurations.at(-1)!.members).toEqual([1, 2, 3]);
+    const { record } = world.node(1).disk.rows.get(2)!;
+    expect(record.type === 'checkpoint' && record.ballot).toEqual({ round: 1, node: 1 });
+  });
+
+  it('gives n3, whose checkpoint of slot 5 n1 never asked for, the same state at every slot', () => {
+    const { records } = runTo(checkpoints, checkpoints.stops.length - 1);
+    const digests = new Map<number, Set<number>>();
+    for (const note of records.flatMap((r) => r.notes))
+      if (note.kind === 'apply' || note.kind === 'checkpoint') {
+        const slot = note.kind === 'apply' ? note.slot : note.index;
+        digests.set(slot, (digests.get(slot) ?? new Set()).add(note.digest));
+      }
+    expect([...digests.keys()].sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]);
+    for (const found of digests.values()) expect(found.size).toBe(1);
+  });
+
+  it('has every command in effect once, and answered', () => {
+    const { world } = runTo(checkpoints, checkpoints.stops.length - 1);
+    const { machine } = world.node(1).node;
+    expect(machine.contents().map(([, value, version]) => [Number(value), version])).toEqual(
+      Array.from({ length: 13 }, (_, i) => [i + 1, 1]),
+    );
+    expect(world.sessions.reduce((sum, s) => sum + s.acknowledged, 0)).toBe(13);
+    expect(synced(world, 1, 13).length + (chosenInFact(world, 13) === null ? 0 : 1)).toBe(0); // cut: under the checkpoint
+  });
+});

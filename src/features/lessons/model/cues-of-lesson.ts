@@ -1,0 +1,96 @@
+// A lesson as a lecture: each stop is a cue. Its title is the sentence for the class, its text the lecturer's notes, its question is asked.
+import { ABOUT_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/about.ts';
+import type { Lesson } from './lesson.ts';
+import { plainBlocks, plainText } from '../../../core/markdown/markup.ts';
+import { shownOrder } from './order.ts';
+import { rightOf } from './right-answer.ts';
+import { firstOfRun, lastStops } from './script.ts';
+import { visitStops } from './visit-stops.ts';
+
+export interface LessonCues {
+  readonly cues: readonly Omit<Bookmark, 'branch'>[];
+  /** The last stop of the run; the next one begins another. */
+  readonly last: number;
+}
+
+type Cue = Omit<Bookmark, 'branch'>;
+
+/** The cues of the run that contains the stop. `eventsAtStops` has an entry for each stop of the lesson; without it, the current engine is run. */
+export function cuesOfLesson(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
+  const first = firstOfRun(lesson, stop);
+  const last = lastStops(lesson).find((s) => s >= stop)!;
+  const cues: Cue[] = [];
+  let at = first;
+  const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitStops(lesson, first, last), ({ runner }) => runner.events);
+  for (const event of events) {
+    const cue = cueAt(lesson, at++, event);
+    const before = cues.at(-1);
+    // A moment has one cue: what else a lesson asks there, the lecturer finds in the notes.
+    if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);
+    else cues.push(cue);
+  }
+  return { cues, last };
+}
+
+function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
+  return {
+    ...cue,
+    text: wholeSentences([cue.text, `${title}.`, text, ...questionNotes(question)].join('\n\n'), ABOUT_LIMITS.bookmarkText),
+  };
+}
+
+/** Moves the question into the lecturer's notes, for engine 3, whose bookmarks have no questions. */
+export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
+  return { ...cue, text: wholeSentences([cue.text, ...questionNotes(question)].join('\n\n'), ABOUT_LIMITS.bookmarkText) };
+}
+
+const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
+  question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
+
+function cueAt(lesson: Lesson, stop: number, event: number): Cue {
+  const { title, prose, look, question: asked } = lesson.stops[stop]!;
+  const question = askedAt(lesson, stop);
+  const show = look.map((l) => l.label).filter((l) => l !== '');
+  const whole = asked === null ? '' : plainText(asked.ask);
+  const notes = [
+    ...prose.map(plainBlocks),
+    ...(show.length === 0 ? [] : [`Show: ${show.map(plainText).join('; ')}.`]),
+    ...(question === null || whole === question.ask ? [] : [`Before you ask: ${whole.slice(0, -question.ask.length).trim()}`]),
+  ];
+  return {
+    event,
+    title: truncate(title, ABOUT_LIMITS.bookmarkTitle),
+    text: wholeSentences(notes.join('\n\n'), ABOUT_LIMITS.bookmarkText),
+    ...(question === null ? {} : { question }),
+  };
+}
+
+function askedAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
+  const { question } = lesson.stops[stop]!;
+  if (question === null) return null;
+  const answers = shownOrder(lesson, stop).map((i) => question.options[i]!);
+  return {
+    ask: lastSentences(plainText(question.ask), ABOUT_LIMITS.ask),
+    answers: answers.map(({ text, right }) => ({ text: truncate(plainText(text), ABOUT_LIMITS.answer), right })),
+    why: wholeSentences(plainBlocks(rightOf(question).reason).replace(/\s+/g, ' '), ABOUT_LIMITS.why),
+  };
+}
+
+const truncate = (text: string, room: number): string => (text.length <= room ? text : `${text.slice(0, room - 1)}…`);
+
+/** The first ones, as many as fit. */
+function wholeSentences(text: string, room: number): string {
+  if (text.length <= room) return text;
+  const head = text.slice(0, room);
+  // List items and table rows end with a line break instead of a full stop.
+  const end = Math.max(head.search(/(?<!^\d+)[.?!]\s[^.?!]*(?![^])/m) + 1, head.lastIndexOf('\n'));
+  return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, room);
+}
+
+/** The last ones, as many as fit. */
+function lastSentences(text: string, room: number): string {
+  if (text.length <= room) return text;
+  const cut = text.length - room;
+  const start = text.slice(cut).search(/(?<=[.?!]\s)/);
+  return text.slice(cut + (start >= 0 ? start : text.slice(cut).indexOf(' ') + 1));
+}

@@ -1,0 +1,44 @@
+// The course: its lessons in order of rising difficulty, and under what heading. Each is a text in course/.
+import { assert } from '../../../base/assert.ts';
+import type { Lesson } from './lesson.ts';
+import { parseLesson } from './parse-lesson.ts';
+import { LESSON_TEXTS } from './texts.ts';
+
+export type { Lesson, LessonAct, LessonStop, Look, Option, Question, Task } from './lesson.ts';
+export { minutesOf } from './minutes.ts';
+export { plainText } from '../../../core/markdown/markup.ts';
+export { shownOrder } from './order.ts';
+export { answersTo, QUESTIONS } from './questions.ts';
+export { lastStops, scenarioAt } from './script.ts';
+
+export interface LessonPart {
+  readonly title: string;
+  readonly lessons: readonly Lesson[];
+}
+
+function read(id: string): Lesson {
+  const { lesson } = parseLesson(LESSON_TEXTS[id] ?? '');
+  assert(lesson?.id === id, 'a lesson of the course is a text of that name', { id });
+  return lesson;
+}
+
+const part = (title: string, ids: readonly string[]): LessonPart => ({ title, lessons: ids.map(read) });
+
+export const LESSON_PARTS: readonly LessonPart[] = [
+  part('From zero', ['one-log', 'majority', 'one-value', 'ballots']),
+  part('One leader', ['phase-one', 'leader-dies', 'phantom']),
+  part('Clients', ['retries', 'race']),
+  part('Disks', ['persist-first', 'sync-bottleneck', 'batching']),
+  part('The log', ['gaps', 'checkpoints', 'slow-follower', 'recovery', 'stale-checkpoint']),
+  part('Elections', ['elections', 'stability']),
+  part('Larger systems', ['membership', 'reads', 'relatives', 'side-by-side']),
+];
+
+export const LESSONS: readonly Lesson[] = LESSON_PARTS.flatMap((p) => p.lessons);
+
+/** One of them by its id. */
+export function courseLesson(id: string): Lesson {
+  const lesson = LESSONS.find((l) => l.id === id);
+  assert(lesson !== undefined, 'the course has the lesson', { id });
+  return lesson;
+}

@@ -1,0 +1,232 @@
+// Classifies the Markdown blocks of a lesson as titles, fields, scenarios, questions, options, replies or prose.
+import { cleanText, LINE_ENDS } from '../../../core/scenario/clean-text.ts';
+import type { Diagnostics } from './diagnostics.ts';
+import { readFrontMatter } from './front-matter.ts';
+import { cut, fieldNames, HEADER_FIELDS, isFieldOf, readField, readSpeed, type Field, type Section } from './lesson-fields.ts';
+import { idOf, optionOf, questionOf, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
+import { isScenarioCode } from './lesson-scenarios.ts';
+import { indentOf, outdent, prepareSource } from './lesson-source.ts';
+import {
+  MarkdownLimitError,
+  parseBlockTokens,
+  withDefinitions,
+  type LinkDefinitions,
+  type TokenNode,
+} from '../../../core/markdown/markdown-parser.ts';
+import { warnAboutMarkup } from './markup-warnings.ts';
+import { plainText } from '../../../core/markdown/markup.ts';
+
+export type LessonBlock = SourceLine &
+  (
+    | { readonly kind: 'title' | 'stop'; readonly id: string }
+    | { readonly kind: 'question'; readonly type: QuestionKind }
+    | { readonly kind: 'option'; readonly right: boolean }
+    | { readonly kind: 'field'; readonly field: Field }
+    /** `example` is a code block that contains scenario lines but is only shown. */
+    | { readonly kind: 'scenario' | 'reply' | 'prose' | 'subheading' | 'example' }
+  );
+
+/** Each fragment carries the link definitions that it uses. This bounds their total length. */
+const MAX_DEFINITION_CHARACTERS = 2_000_000;
+
+/** Returns no blocks if the text exceeds a limit of the Markdown parser. */
+export function readBlocks(text: string, diagnostics: Diagnostics): readonly LessonBlock[] {
+  const lines = text
+    .replace(/^\ufeff/, '')
+    .replace(LINE_ENDS, '\n')
+    .replaceAll('\u00a0', ' ')
+    .split('\n');
+  const { length, values } = readFrontMatter(lines, ['title', 'lang', ...HEADER_FIELDS], diagnostics);
+  const source = prepareSource(lines, length, diagnostics);
+  try {
+    return withFrontMatter(new Classifier(diagnostics).classify(source), values);
+  } catch (error) {
+    if (!(error instanceof MarkdownLimitError)) throw error;
+    diagnostics.error(source[error.index]?.line ?? 1, error.message);
+    return [];
+  }
+}
+
+function withFrontMatter(body: readonly LessonBlock[], values: ReadonlyMap<string, SourceLine>): readonly LessonBlock[] {
+  const title = values.get('title');
+  const blocks = [...body];
+  if (title !== undefined && !body.some((b) => b.kind === 'title')) blocks.unshift({ kind: 'title', ...title, id: idOf(title.text) });
+  const fields = HEADER_FIELDS.flatMap((field): LessonBlock[] => {
+    const value = values.get(field) ?? (field === 'language' ? values.get('lang') : undefined);
+    return value === undefined ? [] : [{ kind: 'field', field, ...value }];
+  });
+  const index = blocks.findIndex((b) => b.kind === 'title');
+  if (index >= 0) blocks.splice(index + 1, 0, ...fields);
+  return blocks;
+}
+
+type Lines = readonly SourceLine[];
+
+const joinLines = (lines: Lines): string => lines.map((l) => l.text).join('\n');
+const linesOf = ({ token }: TokenNode, lines: Lines): Lines => lines.slice(...token.map!);
+const isList = (node: TokenNode | undefined): boolean => node?.token.type.endsWith('_list_open') === true;
+
+/** The inline source of a paragraph or heading. Wrapped lines are joined; hard line breaks stay. */
+const inlineSource = (node: TokenNode): string =>
+  node.children[0]!.token.content.split('\n')
+    .map((line) => line.trim() + (line.endsWith('  ') ? '  \n' : line.endsWith('\\') ? '\n' : ' '))
+    .join('')
+    .trim();
+
+const itemText = ({ children: [first] }: TokenNode): string => (first?.token.type === 'paragraph_open' ? inlineSource(first) : '');
+
+function blockSource(node: TokenNode, lines: Lines): string {
+  const joined = node.token.type === 'paragraph_open' ? inlineSource(node) : null;
+  return joined === null || joined.includes('\n') ? joinLines(linesOf(node, lines)).trimEnd() : joined;
+}
+
+/** Whether the node is a task list with a reply, which only makes sense under a question. */
+const hasReplies = (list: TokenNode | undefined): boolean =>
+  isList(list) && list!.children.some((item) => optionOf(itemText(item)) !== null && item.children[1]?.token.type === 'blockquote_open');
+
+class Classifier {
+  private readonly diagnostics: Diagnostics;
+  private readonly blocks: LessonBlock[] = [];
+  private readonly references: LinkDefinitions = {};
+  private definitionCharacters = 0;
+  private section: Section = 'header';
+  private question: 'none' | 'heading' | 'options' = 'none';
+  /** The title and a stop are written with `#`. An underlined line in such a lesson is not a stop. */
+  private usesHashHeadings = false;
+
+  constructor(diagnostics: Diagnostics) {
+    this.diagnostics = diagnostics;
+  }
+
+  classify(lines: Lines): readonly LessonBlock[] {
+    const nodes = this.parse(lines);
+    this.usesHashHeadings = ['#', '##'].every((marks) => nodes.some(({ token }) => token.markup === marks));
+    warnAboutMarkup(nodes, lines, this.diagnostics);
+    this.addAll(nodes, lines);
+    return this.blocks;
+  }
+
+  private parse(lines: Lines): readonly TokenNode[] {
+    return parseBlockTokens(joinLines(lines), this.references);
+  }
+
+  private fragment(markdown: string): string {
+    const complete = withDefinitions(markdown, this.references);
+    this.definitionCharacters += complete.length - markdown.length;
+    if (this.definitionCharacters > MAX_DEFINITION_CHARACTERS)
+      throw new MarkdownLimitError(
+        0,
+        `The links and images are too long in total; expected at most ${MAX_DEFINITION_CHARACTERS} characters.`,
+      );
+    return complete;
+  }
+
+  private addAll(nodes: readonly TokenNode[], lines: Lines): void {
+    nodes.forEach((node, i) => {
+      const { type, info, content, map } = node.token;
+      const { line } = lines[map![0]]!;
+      if (type === 'heading_open') this.addHeading(node, lines, nodes[i + 1]);
+      else if (isList(node)) this.addList(node, lines);
+      else if (type === 'blockquote_open' && this.question === 'options') this.addReply(linesOf(node, lines));
+      else if (type === 'fence' && info === 'scenario') {
+        this.question = 'none';
+        this.blocks.push({ kind: 'scenario', line: line + 1, text: cleanText(content.replace(/\n$/, '')) });
+      } else if (type !== 'hr' || this.question === 'none') {
+        const kind = type === 'fence' && isScenarioCode(content.split('\n')) ? 'example' : 'prose';
+        this.blocks.push({ kind, line, text: this.fragment(blockSource(node, lines)) });
+      }
+    });
+  }
+
+  private addHeading(node: TokenNode, lines: Lines, next: TokenNode | undefined): void {
+    const { tag, markup, map } = node.token;
+    const { line } = lines[map![0]]!;
+    const { text, id } = splitHeading(inlineSource(node));
+    const strayUnderline = this.usesHashHeadings && !markup.startsWith('#');
+    const question = questionOf(text);
+    this.question = 'none';
+    if (tag <= 'h2' && !strayUnderline) {
+      this.section = tag === 'h1' ? 'header' : 'stop';
+      this.blocks.push({ kind: tag === 'h1' ? 'title' : 'stop', line, id, text: plainText(this.fragment(text)).replace(LINE_ENDS, ' ') });
+    } else if (!strayUnderline && (question !== null || hasReplies(next))) {
+      if (question === null || question.text === '')
+        this.diagnostics.error(
+          line,
+          `Found “${cut(text)}”; expected “### Predict: …”, “### Question: …” or “### Recall: …”, followed by the question.`,
+        );
+      this.question = 'heading';
+      this.blocks.push({ kind: 'question', line, type: question?.type ?? 'question', text: this.fragment(question?.text ?? text) });
+    } else {
+      if (strayUnderline)
+        this.diagnostics.warn(
+          line,
+          'This underlined text is shown as a subheading. Write “## Title” for a stop, or add a blank line before a horizontal rule.',
+        );
+      this.blocks.push({ kind: 'subheading', line, text: this.fragment(blockSource(node, lines)) });
+    }
+  }
+
+  private addReply(quote: Lines): void {
+    const lines = quote.map(({ line, text }) => ({ line, text: text.replace(/^\s*> ?/, '') }));
+    const blocks = this.parse(lines).map((node) => blockSource(node, lines));
+    this.blocks.push({ kind: 'reply', line: lines[0]!.line, text: this.fragment(blocks.join('\n\n')) });
+  }
+
+  /** Markdown merges adjacent lists, so one list can hold both prose and fields. */
+  private addList(list: TokenNode, lines: Lines): void {
+    const hasGoal = list.children.some((item) => readField(itemText(item))?.field === 'goal');
+    const classified = list.children.map((item) => this.classifyItem(item, lines[item.token.map![0]]!.line, hasGoal));
+    const hasFields = classified.some((block) => block?.kind === 'field');
+    if (this.question === 'none' && hasReplies(list))
+      this.diagnostics.error(lines[list.token.map![0]]!.line, 'Found options without a question; expected “### Question: …” above them.');
+    let proseStart: number | null = null;
+    list.children.forEach((item, i) => {
+      const block = classified[i]!;
+      const [start, end] = item.token.map!;
+      if (block === null) {
+        this.warnAboutItem(itemText(item), lines[start]!.line, hasFields);
+        proseStart ??= start;
+        if (classified[i + 1] === null) return;
+        this.blocks.push({
+          kind: 'prose',
+          line: lines[proseStart]!.line,
+          text: this.fragment(joinLines(lines.slice(proseStart, end)).trimEnd()),
+        });
+        proseStart = null;
+        return;
+      }
+      this.blocks.push(block);
+      if (block.kind === 'option') this.question = 'options';
+      const rest = lines.slice(item.children[1]?.token.map![0] ?? end, end);
+      const width = indentOf(rest[0]?.text ?? '');
+      const nested = rest.map(({ line, text }) => ({ line, text: outdent(text, width) }));
+      if (nested.length > 0) this.addAll(this.parse(nested), nested);
+    });
+  }
+
+  /** Returns null for an ordinary list item. */
+  private classifyItem(item: TokenNode, line: number, hasGoal: boolean): LessonBlock | null {
+    const text = itemText(item);
+    const option = this.question === 'none' ? null : optionOf(text);
+    if (option !== null) return { kind: 'option', line, right: option.right, text: this.fragment(option.text) };
+    const found = /[-*+]/.test(item.token.markup) ? readField(text) : null;
+    if (found === null || !isFieldOf(this.section, found.field)) return null;
+    const { field, exact } = found;
+    const isTaskText = field === 'try' || field === 'done';
+    // “Try this: …” is part of a task only next to a goal.
+    if (isTaskText && !exact && !hasGoal) return null;
+    return { kind: 'field', line, field, text: isTaskText || field === 'look at' ? this.fragment(found.text) : literal(found.text) };
+  }
+
+  /** A misspelled field or a misplaced option is a valid list item, so it would otherwise go unnoticed. */
+  private warnAboutItem(text: string, line: number, nextToFields: boolean): void {
+    const value = /^\p{L}[\p{L}\d ]{0,30}:(?!\/)(.*)$/u.exec(text)?.[1];
+    if (this.question === 'none' && optionOf(text)?.right === true)
+      this.diagnostics.warn(line, 'Students will see this item as checked. If it is an option, put “### Question: …” above the list.');
+    else if (readField(text)?.exact === true || (value !== undefined && (nextToFields || readSpeed(value) !== null)))
+      this.diagnostics.warn(line, `“${cut(text)}” is shown as a list item. The fields allowed here are ${fieldNames(this.section)}.`);
+  }
+}
+
+/** The value of a field that is not Markdown, without enclosing backticks or the escapes that formatters add. */
+const literal = (value: string): string => /^`([^`]+)`$/.exec(value)?.[1] ?? value.replace(/\\([*_])/g, '$1').replaceAll('\n', ' ');

@@ -1,0 +1,133 @@
+// A run with bookmarks as a lesson’s text: each bookmark is a stop, its words are what is read there, its question is asked there, and what was done in
+// between leads from one to the next. So a teacher shows a story once, and has a lesson.
+import { ok, refuse, type Result } from '../../../base/result.ts';
+import type { Bookmark, BookmarkQuestion } from '../../../core/history/about.ts';
+import type { Micros } from '../../../base/units.ts';
+import type { Run } from '../../../core/history/run.ts';
+import { printHeader } from '../../../core/scenario/print-directive.ts';
+import { Retelling } from '../../../core/scenario/retelling.ts';
+import { attempt } from '../../../core/scenario/words.ts';
+import { courseOf, type Course } from '../../../core/trace/exports/executed.ts';
+import { escapeInline, escapeParagraph } from './escape-markdown.ts';
+import { idOf } from './lesson-lines.ts';
+import type { Lesson, LessonStop, Question } from './lesson.ts';
+import { writeLesson } from './write-lesson.ts';
+
+/** Virtual seconds a second: a round trip of the usual network takes two seconds. */
+const PACE = 0.01;
+/** Nobody watches one way for longer, in seconds. */
+const LONGEST = 10;
+
+/** Or a sentence: a run without bookmarks has no stops, and not everything that can be done has words in a scenario. */
+export function lessonOfRun(run: Run): Result<string> {
+  const cues = bookmarksOf(run);
+  if (cues.length === 0)
+    return refuse('The run has no bookmarks; expected one for each stop of the lesson. B puts one at the moment that is shown.');
+  const written = attempt('The run', () => waysTo(courseOf(run), cues));
+  if (!written.ok) return written;
+  const ways = written.value;
+  const stops = cues.map((cue, i) => ({
+    ...stopOf(cue, i === cues.length - 1),
+    ...(i === 0 ? {} : { script: ways[i]!.lines.join('\n'), ...paceOver(ways[i]!.micros) }),
+  }));
+  const lesson: Lesson = {
+    ...titled(run.title, 'Untitled lesson'),
+    intro: paragraphs(run.notes.split('\n')),
+    about: oneLine(run.notes),
+    teaches: [],
+    scenario: ways[0]!.lines.join('\n'),
+    pace: PACE,
+    stops: distinct(stops),
+  };
+  return ok(writeLesson(lesson));
+}
+
+/** Those of the current branch and, below its forks, of those that it came from. */
+function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[] {
+  const way: Bookmark[] = [];
+  let limit = Infinity;
+  for (let b = branches.find((x) => x.id === current); b !== undefined; b = branches.find((x) => x.id === b!.parent)) {
+    const { id } = b;
+    way.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit));
+    limit = Math.min(limit, b.forkEvent);
+  }
+  return way.sort((a, b) => a.event - b.event);
+}
+
+interface Way {
+  readonly lines: readonly string[];
+  readonly micros: Micros;
+}
+
+/** For each cue the lines that lead to it from the one before; the first begin with the cluster. */
+function waysTo({ header, journal }: Course, cues: readonly Bookmark[]): readonly Way[] {
+  const run = new Retelling(header);
+  let next = 0;
+  return cues.map(({ event }, i) => {
+    const { now: from } = run.world;
+    for (let entry = journal[next]; entry !== undefined && entry.event < event; entry = journal[++next]) {
+      run.to(entry.event);
+      run.input(entry);
+    }
+    run.to(event);
+    const lines = [...(i === 0 ? printHeader(header) : []), ...run.take()];
+    return { lines, micros: run.world.now - from };
+  });
+}
+
+/** A long way plays faster: in steps of 10 ms a second. */
+const paceOver = (micros: Micros): Pick<LessonStop, 'pace'> => {
+  const pace = Math.ceil(micros / LONGEST / 10_000) / 100;
+  return pace > PACE ? { pace } : {};
+};
+
+function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop {
+  const asked = question === undefined ? null : askedOf(question, last);
+  const words = [...text.split('\n'), ...(question === undefined || asked !== null ? [] : openQuestion(question))];
+  return {
+    ...titled(title, 'Untitled stop'),
+    acts: [],
+    until: null,
+    prose: paragraphs(words),
+    look: [],
+    question: asked,
+    task: null,
+  };
+}
+
+/** The next stop shows the answer, where there is one. Null: a lesson’s question has one right answer, and this has none or several. */
+function askedOf({ ask, answers, why }: BookmarkQuestion, last: boolean): Question | null {
+  if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
+  const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));
+  return { ask: inline(ask), answered: last ? 'at-once' : 'as-it-happens', options };
+}
+
+/** To think about, with its answer below. */
+function openQuestion({ ask, answers, why }: BookmarkQuestion): readonly string[] {
+  const right = answers.filter((a) => a.right).map((a) => a.text);
+  return [ask, [right.join(', '), why].filter((t) => t !== '').join(': ')];
+}
+
+const oneLine = (text: string): string => text.replace(/[\s\u0085]+/g, ' ').trim();
+
+// A run's notes and bookmarks are plain text, so Markdown characters in them are escaped.
+const inline = (text: string): string => escapeInline(oneLine(text));
+const paragraphs = (lines: readonly string[]): readonly string[] =>
+  lines.map((line) => escapeParagraph(oneLine(line))).filter((p) => p !== '');
+
+function titled(text: string, fallback: string): Pick<Lesson, 'id' | 'title'> {
+  const title = oneLine(text) || fallback;
+  return { id: idOf(title), title };
+}
+
+/** Bookmarks may share a title, but stops need distinct names. An explicit name must be ASCII. */
+function distinct(stops: readonly LessonStop[]): readonly LessonStop[] {
+  const used = new Set<string>();
+  return stops.map((stop, i) => {
+    const base = /^[a-z0-9-]+$/.test(stop.id) ? stop.id : 'stop';
+    let { id } = stop;
+    for (let n = i + 2; used.has(id); n++) id = `${base}-${n}`.slice(-50);
+    used.add(id);
+    return { ...stop, id };
+  });
+}

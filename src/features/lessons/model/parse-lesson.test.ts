@@ -1,0 +1,176 @@
+// Texts of lessons read and written: what a teacher may write, what each mistake is answered with, and that no text at all makes the reader fail.
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { checkLesson } from './check-lesson.ts';
+import { LESSONS } from './index.ts';
+import { parseLesson } from './parse-lesson.ts';
+import { scenarioAt } from './script.ts';
+import { LESSON_TEXTS } from './texts.ts';
+import { writeLesson } from './write-lesson.ts';
+
+const SMALL = `# One vote is not enough
+
+A leader that dies too early.
+
+- Speed: 10 ms a second
+
+## The leader proposes
+
+\`\`\`scenario
+cluster 3 exact seed=1
+timeout n1
+run until leader n1
+command x=1
+run until sent Accept
+\`\`\`
+
+n1 has proposed \`x=1\` in slot 1. A *vote* is
+on its way to its disk.
+
+- Look at log n1 slot 1: the first vote
+- Try: Crash n1 yourself.
+- Goal: crashed n1
+- Done: It is down.
+
+### Predict: Is x=1 chosen?
+
+- [ ] Yes
+  > One vote of three
+  > is no majority.
+- [x] No
+  > Right. It needs two votes.
+
+## After the crash
+
+\`\`\`
+crash n1
+run until leader
+\`\`\`
+
+### Recall: How many of three nodes are a majority?
+
+- [x] Two
+  > Right. More than half.
+- [ ] Three
+  > That is all of them.
+`;
+
+/** The mistakes of the small lesson with a change, as `line: sentence`. */
+const after = (from: string | RegExp, to: string): string[] => {
+  const text = SMALL.replace(from, to);
+  expect(text).not.toBe(SMALL);
+  return parseLesson(text).mistakes.map((m) => `${m.line}: ${m.says}`);
+};
+
+describe('a lesson’s text', () => {
+  it('is read as it looks', () => {
+    const { lesson, mistakes, stopLines } = parseLesson(SMALL);
+    expect(mistakes).toEqual([]);
+    expect(stopLines).toEqual([7, 33]);
+    expect(lesson).toMatchObject({
+      id: 'one-vote-is-not-enough',
+      title: 'One vote is not enough',
+      about: 'A leader that dies too early.',
+      pace: 0.01,
+    });
+    const [first, second] = lesson!.stops;
+    expect(first).toMatchObject({
+      id: 'the-leader-proposes',
+      acts: [],
+      until: null,
+      prose: ['n1 has proposed `x=1` in slot 1. A *vote* is on its way to its disk.'],
+      look: [{ panel: 'log', nodes: [1], slots: [1], label: 'the first vote' }],
+      task: { ask: 'Crash n1 yourself.', goal: 'crashed n1', done: 'It is down.' },
+    });
+    expect(first!.question!.options).toEqual([
+      { text: 'Yes', right: false, reply: 'One vote of three is no majority.' },
+      { text: 'No', right: true, reply: 'Right. It needs two votes.' },
+    ]);
+    expect(second).toMatchObject({ acts: [{ kind: 'crash', node: 1 }], until: 'leader', question: null });
+    expect(lesson!.recall).toHaveLength(1);
+    expect(checkLesson(parseLesson(SMALL))).toEqual([]);
+  });
+
+  it('reads the same from Word, Notepad and a mail program', () => {
+    const odd = `\ufeff${SMALL.replaceAll('\n', '\r\n').replaceAll('- [', '– [').replace('cluster 3', 'Cluster\u00a03')}`;
+    expect(parseLesson(odd)).toEqual(parseLesson(SMALL));
+  });
+
+  it('keeps what is no act and no single wait as it stands', () => {
+    const { lesson, mistakes } = parseLesson(SMALL.replace('crash n1\nrun until leader', 'drop Accept n1 -> n2\nrun 5ms'));
+    expect(mistakes).toEqual([]);
+    expect(lesson!.stops[1]).toMatchObject({ acts: [], until: null, script: 'drop Accept n1 -> n2\nrun 5ms' });
+    expect(scenarioAt(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
+  });
+
+  it('names the line of each mistake, what was found and what was expected', () => {
+    expect(after('# One vote is not enough', 'One vote')).toEqual([
+      expect.stringMatching(/^1: Found “One vote”; expected the lesson’s title first/),
+      ...parseLesson(SMALL.replace('# One vote is not enough', 'One vote'))
+        .mistakes.slice(1)
+        .map(() => expect.any(String)),
+    ]);
+    expect(after('run until leader n1', 'run untl leader n1')).toEqual(['12: Found “untl”; expected a time, as 150us, 3ms or 2s.']);
+    expect(after('crash n1\nrun', 'crash n7\nrun')).toEqual(['36: Found “n7”; expected a node, n1 to n3.']);
+    expect(after('- [x] No', '- [ ] No')).toEqual([expect.stringMatching(/^25: No option is marked as right/)]);
+    expect(after('- [ ] Yes', '- [x] Yes')).toEqual([expect.stringMatching(/^25: 2 options are marked as right/)]);
+    expect(after('  > Right. It needs two votes.\n', '')).toEqual([expect.stringMatching(/^30: The right option has no reply/)]);
+    expect(after('Look at log', 'Look at lag')).toEqual([expect.stringMatching(/^20: Found “lag”; expected what to look at: stage, log/)]);
+    expect(after('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: Something to try has three lines/)]);
+    expect(after('crashed n1', 'broken n1')).toEqual([expect.stringMatching(/^22: /)]);
+    expect(after('10 ms a second', 'fast')).toEqual([expect.stringMatching(/^5: Found “fast”; expected how much/)]);
+    expect(after(/```\n\n### Recall/, '\n\n### Recall')).toEqual([expect.stringMatching(/^35: This block is not closed/)]);
+    expect(after('### Predict: ', '### ')).toEqual([expect.stringMatching(/^25: Found “Is x=1 chosen\?”; expected “### Predict/)]);
+    expect(after('## After the crash', '## The leader proposes')).toEqual([
+      expect.stringMatching(/^33: Found the name “the-leader-proposes” again/),
+    ]);
+  });
+
+  it('is refused at once where it is empty or too long', () => {
+    expect(parseLesson('')).toMatchObject({ lesson: null, mistakes: [{ line: 1 }] });
+    expect(parseLesson('x'.repeat(300_000)).mistakes[0]!.says).toMatch(/expected at most 200000/);
+  });
+
+  it('says what running it finds', () => {
+    expect(checkLesson(parseLesson(SMALL.replace('run until leader\n', 'run until leader n1 within 1s\n')))).toEqual([
+      { line: 37, says: expect.stringMatching(/^“leader n1” did not come within 1s/) },
+    ]);
+    expect(checkLesson(parseLesson(SMALL.replace('crashed n1', 'leader n1')))).toEqual([
+      { line: 7, says: expect.stringMatching(/^The goal “leader n1” holds as soon as/) },
+    ]);
+  });
+});
+
+describe('every lesson of the course', () => {
+  it.each(LESSONS.map((l) => [l.id, l] as const))('%s has no mistakes, and is written as it is read', (id, lesson) => {
+    const read = parseLesson(LESSON_TEXTS[id]!);
+    expect([...read.mistakes, ...read.warnings]).toEqual([]);
+    expect(parseLesson(writeLesson(lesson)).lesson).toEqual({ ...lesson, engine: ENGINE_VERSION });
+  });
+});
+
+describe('any text', () => {
+  const lines = SMALL.split('\n');
+  const some = fc.oneof(
+    fc.constantFrom(...lines),
+    fc.string({ maxLength: 30 }),
+    fc.constantFrom('# ', '## ', '### Predict: ', '- [x]', '- [ ] ', '> ', '```', '- Look at ', '- Goal: ', '<!--'),
+  );
+
+  it('is read without failing, each mistake with a line that it has', () => {
+    fc.assert(
+      fc.property(fc.array(fc.tuple(fc.nat(lines.length), some), { maxLength: 6 }), fc.boolean(), (changes, removes) => {
+        const text = [...lines];
+        for (const [at, line] of changes) text.splice(at, removes ? 1 : 0, line);
+        const { mistakes, lesson } = parseLesson(text.join('\n'));
+        for (const { line, says } of mistakes) {
+          expect(line).toBeGreaterThan(0);
+          expect(line).toBeLessThanOrEqual(text.join('\n').split(/\r\n?|[\n\v\f\u0085\u2028\u2029]/).length);
+          expect(says).toMatch(/^\S.*[.”]$/s);
+        }
+        expect(lesson === null && mistakes.length === 0).toBe(false);
+      }),
+    );
+  });
+});

@@ -1,0 +1,81 @@
+// A lesson as its text: the other way round of parse-lesson.ts.
+import { nameOf } from '../../../base/units.ts';
+import { printMicros } from '../../../core/scenario/words.ts';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { escapeInline } from './escape-markdown.ts';
+import type { Lesson, LessonStop, Look, Question } from './lesson.ts';
+import { idOf } from './lesson-lines.ts';
+import { actLine } from './script.ts';
+
+/** Characters of a line, where words allow it. */
+const WIDTH = 120;
+
+export function writeLesson(lesson: Lesson): string {
+  const { buildsOn = [], teaches, language, recall = [] } = lesson;
+  const fields = [
+    `- Engine: ${lesson.engine ?? ENGINE_VERSION}`,
+    ...(buildsOn.length > 0 ? [`- Builds on: ${buildsOn.join(', ')}`] : []),
+    ...(teaches.length > 0 ? [`- Teaches: ${teaches.join(', ')}`] : []),
+    `- Speed: ${printPace(lesson.pace)}`,
+    ...(language === undefined ? [] : [`- Language: ${language}`]),
+  ];
+  const parts = [
+    heading('#', lesson),
+    ...lesson.intro.map((block) => wrap(block)),
+    fields.join('\n'),
+    ...lesson.stops.map((stop, i) => writeStop(stop, i === 0 ? lesson.scenario : (stop.scenario ?? way(stop)))),
+    ...recall.map((q) => writeQuestion('Recall', q)),
+  ];
+  return `${parts.filter((p) => p !== '').join('\n\n')}\n`;
+}
+
+const heading = (marks: string, { title, id }: { readonly title: string; readonly id: string }): string =>
+  `${marks} ${escapeInline(title)}${id === idOf(title) ? '' : ` {#${id}}`}`;
+
+const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
+
+const way = ({ script, acts, until }: LessonStop): string =>
+  script ?? [...acts.map(actLine), ...(until === null ? [] : [`run until ${until}`])].join('\n');
+
+function writeStop(stop: LessonStop, scenario: string): string {
+  const { pace, prose, look, task, question } = stop;
+  const items = [
+    ...(pace === undefined ? [] : [`- Speed: ${printPace(pace)}`]),
+    ...look.map((l) => `- ${printLook(l)}`),
+    ...(task === null ? [] : [`- Try: ${task.ask}`, `- Goal: ${task.goal}`, `- Done: ${task.done}`]),
+  ];
+  return [
+    heading('##', stop),
+    ...(scenario === '' ? [] : [`\`\`\`scenario\n${scenario}\n\`\`\``]),
+    ...prose.map((p) => wrap(p)),
+    ...(items.length === 0 ? [] : [items.map((item) => wrap(item, '  ')).join('\n')]),
+    ...(question === null ? [] : [writeQuestion(question.answered === 'at-once' ? 'Question' : 'Predict', question)]),
+  ].join('\n\n');
+}
+
+function printLook({ panel, nodes = [], slots = [], clients = [], label }: Look): string {
+  const slot = slots.length === 0 ? [] : [slots.length === 1 ? 'slot' : 'slots', ...slots.map(String)];
+  return `Look at ${[panel, ...nodes.map(nameOf), ...slot, ...clients.map(nameOf)].join(' ')}: ${label}`;
+}
+
+function writeQuestion(kind: string, { ask, options }: Question): string {
+  const lines = options.flatMap(({ text, right, reply }) => [
+    wrap(`- [${right ? 'x' : ' '}] ${text}`, '  '),
+    ...(reply === '' ? [] : [`  > ${wrap(reply, '  > ')}`]),
+  ]);
+  return [`### ${kind}: ${ask}`, '', ...lines].join('\n');
+}
+
+/** Wraps a paragraph and starts each further line with `indent`. Lines break only before a letter, which cannot start a Markdown block. */
+function wrap(text: string, indent = ''): string {
+  if (/^[#\s]|\n| {2}/.test(text)) return text.replaceAll('\n', `\n${indent}`);
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1);
+    if (last === undefined) lines.push(word);
+    else if (last.length + 1 + word.length <= WIDTH || !/^\p{L}/u.test(word) || /[\\\]]$/.test(last))
+      lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(`${indent}${word}`);
+  }
+  return lines.join('\n');
+}

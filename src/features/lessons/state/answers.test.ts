@@ -1,0 +1,46 @@
+// Answers in lessons: a file says what it says, and a class is summed up with the wrong ones first.
+import { expect, test } from 'vitest';
+import { isAnswers } from '../../homework/submissions/hand-in-content.ts';
+import { readAnswers, tallyOf, writeAnswers, type Answers } from './answers.ts';
+
+const options = [
+  { text: 'Yes', right: true },
+  { text: 'No', right: false },
+  { text: 'Never', right: false },
+];
+const answered = (author: string, first: number, second: number): Answers => {
+  const answers = [
+    { question: 'May it vote?', options, chosen: first },
+    { question: 'May it lead?', options, chosen: second },
+  ];
+  const read = readAnswers(writeAnswers({ author, lesson: 'Who counts', answers }), 'a file');
+  if (!read.ok) throw new Error(read.error);
+  return read.value;
+};
+
+test('questions that most got wrong come first, and so do wrong options', () => {
+  const tallies = tallyOf([answered('Ada', 0, 1), answered('Ben', 0, 2), answered('Cem', 1, 2)]);
+  expect(tallies.map((t) => [t.question, t.students])).toEqual([
+    ['May it lead?', 3],
+    ['May it vote?', 3],
+  ]);
+  expect(tallies[0]!.options.map((o) => [o.text, o.chosenBy])).toEqual([
+    ['Never', ['Ben', 'Cem']],
+    ['No', ['Ada']],
+    ['Yes', []],
+  ]);
+});
+
+test('what is no such file, or was spoilt, is refused', () => {
+  const whole = writeAnswers({ author: 'Ada', lesson: 'Who counts', answers: [{ question: 'May it vote?', options, chosen: 0 }] });
+  for (const spoilt of [whole.slice(0, -5), whole.replace('"chosen": 0', '"chosen": 7'), '{}', ''])
+    expect(readAnswers(spoilt, 'ada.json')).toMatchObject({ ok: false, error: expect.stringMatching(/^ada\.json is no file/) });
+});
+
+test('as another program saved it again, it says the same', () => {
+  const whole = writeAnswers({ author: 'Ada', lesson: 'Who counts', answers: [{ question: 'May it vote?', options, chosen: 0 }] });
+  const { format, ...rest } = JSON.parse(whole) as Answers;
+  const again = JSON.stringify({ ...rest, author: ' Ada\u00a0Lovelace\n', format });
+  expect(isAnswers(again)).toBe(true);
+  expect(readAnswers(again, 'ada.json')).toMatchObject({ ok: true, value: { author: 'Ada Lovelace' } });
+});

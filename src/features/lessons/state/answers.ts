@@ -1,0 +1,76 @@
+// What a student answered in a lesson, as a file: written by the page at the lesson’s end, read among the hand-ins. The questions stand in it, so that it
+// can be read without the lesson.
+import * as v from 'valibot';
+import { refuse, ok, type Result } from '../../../base/result.ts';
+
+const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
+/** A name, whatever space or invisible character came with it. */
+const name = v.pipe(
+  text(200),
+  v.transform((t) => t.replace(/[\p{Cc}\s]+/gu, ' ').trim()),
+);
+
+const AnswersSchema = v.object({
+  format: v.literal('synod-answers'),
+  version: v.literal(1),
+  author: name,
+  lesson: text(200),
+  answers: v.pipe(
+    v.array(
+      v.object({
+        question: text(4_000),
+        options: v.pipe(v.array(v.object({ text: text(2_000), right: v.boolean() })), v.minLength(1), v.maxLength(20)),
+        chosen: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(19)),
+      }),
+    ),
+    v.maxLength(500),
+  ),
+});
+export type Answers = v.InferOutput<typeof AnswersSchema>;
+export type Answered = Answers['answers'][number];
+
+export const writeAnswers = (answers: Omit<Answers, 'format' | 'version'>): string =>
+  `${JSON.stringify({ format: 'synod-answers', version: 1, ...answers }, null, 1)}\n`;
+
+export function readAnswers(found: string, name: string): Result<Answers> {
+  const wrong = `${name} is no file of answers that Synod saved; it may have been changed.`;
+  try {
+    const read = v.safeParse(AnswersSchema, JSON.parse(found));
+    return read.success && read.output.answers.every((a) => a.chosen < a.options.length) ? ok(read.output) : refuse(wrong);
+  } catch {
+    return refuse(wrong);
+  }
+}
+
+export interface Tally {
+  readonly lesson: string;
+  readonly question: string;
+  readonly students: number;
+  /** Wrong ones first, each group by how many chose it. */
+  readonly options: readonly { readonly text: string; readonly right: boolean; readonly chosenBy: readonly string[] }[];
+}
+
+/** How a class answered, question by question: those that most got wrong first. */
+export function tallyOf(all: readonly Answers[]): readonly Tally[] {
+  const questions = new Map<string, { lesson: string; question: string; options: Map<string, { right: boolean; chosenBy: string[] }> }>();
+  for (const { author, lesson, answers } of all)
+    for (const { question, options, chosen } of answers) {
+      const key = JSON.stringify([lesson, question]);
+      const known = questions.get(key) ?? { lesson, question, options: new Map() };
+      questions.set(key, known);
+      for (const [i, option] of options.entries()) {
+        const counted = known.options.get(option.text) ?? { right: option.right, chosenBy: [] };
+        if (i === chosen) counted.chosenBy.push(author);
+        known.options.set(option.text, counted);
+      }
+    }
+  const tallies = [...questions.values()].map(({ lesson, question, options }): Tally => {
+    const listed = [...options].map(([text, { right, chosenBy }]) => ({ text, right, chosenBy }));
+    listed.sort((a, b) => Number(a.right) - Number(b.right) || b.chosenBy.length - a.chosenBy.length);
+    return { lesson, question, students: listed.reduce((n, o) => n + o.chosenBy.length, 0), options: listed };
+  });
+  return tallies.sort((a, b) => wrongShare(b) - wrongShare(a));
+}
+
+const wrongShare = ({ options, students }: Tally): number =>
+  options.reduce((n, o) => n + (o.right ? 0 : o.chosenBy.length), 0) / Math.max(1, students);

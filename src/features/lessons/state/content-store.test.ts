@@ -1,0 +1,142 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { itemsOfKind } from './content-items.ts';
+import { ContentStore } from './content-store.ts';
+import { resetProfile } from '../../../ui/state/storage-testing.ts';
+
+beforeEach(resetProfile);
+afterEach(() => void vi.restoreAllMocks());
+
+const synced = vi.fn();
+async function openTab(persistent = true): Promise<ContentStore> {
+  const store = new ContentStore({ changed: () => undefined, synced }, persistent);
+  await store.load();
+  return store;
+}
+
+const KEY = 'lesson/own-1';
+const lesson = (text: string): { name: string; text: string } => ({ name: 'quorums', text });
+const textsIn = ({ items }: ContentStore): string[] =>
+  itemsOfKind(items, 'lesson')
+    .map(([, { text }]) => text)
+    .sort();
+const storeLegacy = (key: string, state: object): void => localStorage.setItem(key, JSON.stringify({ state, version: 0 }));
+const full = (): never => {
+  throw new DOMException('Full', 'QuotaExceededError');
+};
+
+describe('concurrent changes', () => {
+  const progress = (answers: object, stop = 1): object => ({ stop, answers, done: false });
+
+  async function race(key: string, base: unknown, first: unknown, second: unknown): Promise<ContentStore> {
+    const [a, b] = [await openTab(), await openTab()];
+    a.edit(key, null, base);
+    a.edit(key, base, first);
+    await a.sync();
+    b.edit(key, base, second);
+    await b.sync();
+    await a.sync();
+    expect(a.items).toEqual(b.items);
+    return a;
+  }
+
+  it.each([
+    ['two edits', lesson('a'), lesson('b'), ['a', 'b']],
+    ['equal edits', lesson('a'), lesson('a'), ['a']],
+    ['an edit, then a deletion', lesson('a'), null, ['a']],
+    ['a deletion, then an edit', null, lesson('b'), ['b']],
+  ])('keep every new text of a lesson: %s', async (_, first, second, texts) => {
+    expect(textsIn(await race(KEY, lesson('base'), first, second))).toEqual(texts);
+  });
+
+  it('merge answers, and a restart clears only the answers that its tab had seen', async () => {
+    const merged = await race('progress/a', progress({}), progress({ 2: 1 }, 3), progress({ 1: 0 }, 2));
+    expect(merged.items.get('progress/a')).toEqual(progress({ 1: 0, 2: 1 }, 3));
+    const restarted = await race('progress/b', progress({ 0: 1 }), progress({ 0: 1, 1: 2 }), progress({}, 0));
+    expect(restarted.items.get('progress/b')).toEqual(progress({ 1: 2 }, 0));
+  });
+
+  it('count each attempt once, even when several tabs apply the log', async () => {
+    const tabs = [await openTab(), await openTab(), await openTab()];
+    for (const tab of tabs) tab.edit('practice/A1', null, { right: 1, wrong: 0 });
+    await Promise.all(tabs.map((tab) => tab.sync()));
+    expect((await openTab()).items.get('practice/A1')).toEqual({ right: 3, wrong: 0 });
+    expect(Object.keys(localStorage)).toEqual(['synod.mirror.practice/A1']);
+  });
+});
+
+describe('migration from localStorage', () => {
+  it('takes every valid item, whatever its size and its neighbours', async () => {
+    const lessons = Array.from({ length: 60 }, (_, i) => ({ id: `own-${i}`, ...lesson('x'.repeat(i === 0 ? 1_100_000 : i)) }));
+    storeLegacy('synod.lessons', { lessons: [null, { id: 'own-99' }, ...lessons], writing: '' });
+    const progress = { stop: 2, answers: { 0: 1 }, done: false };
+    const position = { run: 'r', at: { stop: 2, place: null, left: null } };
+    const [recall, practice] = [
+      { right: false, at: 1 },
+      { right: 2, wrong: 1 },
+    ];
+    storeLegacy('synod.choices', {
+      lessons: { gaps: progress, bad: 7 },
+      lessonRuns: { gaps: position },
+      recalled: { 'gaps/0': recall },
+      practised: { A1: practice },
+    });
+    await openTab();
+    for (const key of Object.keys(localStorage)) localStorage.removeItem(key);
+    const tab = await openTab();
+    expect(textsIn(tab)).toHaveLength(60);
+    const keys = ['progress/gaps', 'position/gaps', 'recall/gaps/0', 'practice/A1', 'progress/bad'];
+    expect(keys.map((key) => tab.items.get(key))).toEqual([progress, position, recall, practice, undefined]);
+  });
+
+  it('does not bring back a deleted lesson, but takes later edits by the earlier release', async () => {
+    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('old') }] });
+    const [tab] = await Promise.all([openTab(), openTab()]);
+    expect(textsIn(tab)).toEqual(['old']);
+    tab.edit(KEY, lesson('old'), null);
+    expect(textsIn(await openTab())).toEqual([]);
+    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('newer') }] });
+    expect(textsIn(await openTab())).toEqual(['newer']);
+  });
+});
+
+describe('failing storage', () => {
+  it('is reported, and the edits are stored once there is space', async () => {
+    const tab = await openTab();
+    vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(full);
+    vi.spyOn(localStorage, 'setItem').mockImplementation(full);
+    tab.edit(KEY, null, lesson('a'));
+    expect([await tab.sync(), tab.hasUnsavedEdits, textsIn(tab)]).toEqual([false, true, ['a']]);
+    expect(synced).toHaveBeenLastCalledWith(expect.objectContaining({ name: 'QuotaExceededError' }));
+    vi.restoreAllMocks();
+    expect([await tab.sync(), tab.hasUnsavedEdits, textsIn(await openTab())]).toEqual([true, false, ['a']]);
+  });
+
+  it('loses nothing when the browser discards IndexedDB', async () => {
+    storeLegacy('synod.lessons', { lessons: [{ id: 'own-1', ...lesson('deleted') }] });
+    const tab = await openTab();
+    tab.edit(KEY, lesson('deleted'), null);
+    tab.edit('lesson/own-2', null, lesson('kept'));
+    await tab.sync();
+    vi.stubGlobal('indexedDB', new IDBFactory());
+    expect(textsIn(await openTab())).toEqual(['kept']);
+  });
+
+  it('is not caused by mirroring large lessons', async () => {
+    await (await openTab()).import([1, 2, 3].map((n) => [`lesson/own-${n}`, lesson('x'.repeat(700_000))]));
+    expect([textsIn(await openTab()).length, Object.keys(localStorage).length]).toEqual([3, 2]);
+  });
+
+  it('keeps edits in the log while IndexedDB is missing', async () => {
+    vi.stubGlobal('indexedDB', undefined);
+    (await openTab()).edit(KEY, null, lesson('a'));
+    expect(textsIn(await openTab())).toEqual(['a']);
+  });
+
+  it('does not affect a page that stores nothing', async () => {
+    vi.stubGlobal('indexedDB', undefined);
+    vi.stubGlobal('localStorage', undefined);
+    const tab = await openTab(false);
+    tab.edit(KEY, null, lesson('a'));
+    expect([await tab.sync(), textsIn(tab)]).toEqual([true, ['a']]);
+  });
+});

@@ -1,0 +1,201 @@
+// Stores user content in IndexedDB, one row per item, shared by all tabs.
+//
+// A closing tab cannot wait for IndexedDB, so each edit first goes to a write-ahead log in localStorage. Any tab may apply logged edits. The
+// transaction that applies an edit also records its sequence number, so every edit takes effect exactly once.
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import * as v from 'valibot';
+import { fingerprint } from '../../../base/fingerprint.ts';
+import { applyEdit, applyImport, isValidItem, type Items } from './content-items.ts';
+import { readLegacyItems } from './content-legacy.ts';
+import { readMirror, writeMirror, type Row } from './content-mirror.ts';
+import { localKeys, readLocal, removeLocal, writeLocal } from '../../../ui/state/local-storage.ts';
+
+const DATABASE = 'synod.content';
+const LOG_PREFIX = 'synod.pending.';
+/** Some browsers never answer while a sleeping tab holds the database. */
+const TIMEOUT_MS = 5_000;
+
+const ChangeSchema = v.object({
+  type: v.picklist(['edit', 'import']),
+  writer: v.string(),
+  /** Increases with each change of a writer. It follows the clock, which also orders the changes of different writers. */
+  sequence: v.number(),
+  key: v.string(),
+  before: v.unknown(),
+  after: v.unknown(),
+});
+type Change = v.InferOutput<typeof ChangeSchema>;
+
+interface Tables extends DBSchema {
+  items: { key: string; value: Row; indexes: { revision: number } };
+}
+
+export interface ContentListener {
+  readonly changed: (items: Items) => void;
+  /** Called after each attempt to reach the database, with null on success. */
+  readonly synced: (error: Error | null) => void;
+}
+
+export const randomId = (): string => fingerprint([...crypto.getRandomValues(new Uint32Array(4))]);
+
+export class ContentStore {
+  /** The stored items with the pending changes applied. */
+  items: Items = new Map();
+  private stored: Items = new Map();
+  /** The highest revision in `stored`. */
+  private revision = 0;
+  /** Changes that may not be in the database yet, by log key. */
+  private readonly pending = new Map<string, Change>();
+  /** The log keys of pending edits that exist only in this tab's memory. */
+  private readonly unlogged = new Set<string>();
+  private readonly writer = randomId();
+  private sequence = 0;
+  private queue: Promise<boolean> = Promise.resolve(true);
+  private mirrorChecked = false;
+  private syncQueued = false;
+  private readonly listener: ContentListener;
+  private readonly persistent: boolean;
+
+  constructor(listener: ContentListener, persistent = true) {
+    this.listener = listener;
+    this.persistent = persistent;
+  }
+
+  /** Whether closing the tab now would lose an edit. */
+  get hasUnsavedEdits(): boolean {
+    return this.unlogged.size > 0;
+  }
+
+  /** Loads the items, and migrates each item of an earlier release once. */
+  load(): Promise<boolean> {
+    for (const [key, after] of readLegacyItems())
+      this.enqueue({ type: 'import', writer: `legacy-${fingerprint([key, after])}`, sequence: 1, key, before: null, after });
+    return this.sync();
+  }
+
+  /** Changes an item from `before` to `after`. Null means "no item". */
+  edit(key: string, before: unknown, after: unknown): void {
+    const change: Change = { type: 'edit', writer: this.writer, sequence: this.nextSequence(), key, before, after };
+    const logKey = this.enqueue(change);
+    // The log must have no gaps: applying a later edit would mark the missing edit as applied.
+    if (this.hasUnsavedEdits || !writeLocal(logKey, change)) this.unlogged.add(logKey);
+    this.publish();
+    void this.sync();
+  }
+
+  /** Merges items from a backup. Resolves to whether they were stored. */
+  import(items: Iterable<readonly [string, unknown]>): Promise<boolean> {
+    for (const [key, after] of items)
+      this.enqueue({ type: 'import', writer: `${this.writer}-import`, sequence: this.nextSequence(), key, before: null, after });
+    return this.sync();
+  }
+
+  /** Writes the pending changes of all tabs and reads the items that other tabs changed. Resolves to whether it succeeded. */
+  sync(): Promise<boolean> {
+    if (this.syncQueued) return this.queue;
+    this.syncQueued = true;
+    this.queue = this.queue.then(async () => {
+      this.syncQueued = false;
+      const error = await withTimeout(this.flush()).then(
+        () => null,
+        (thrown: unknown) => (thrown instanceof Error ? thrown : new Error(String(thrown))),
+      );
+      this.publish();
+      this.listener.synced(error);
+      return error === null;
+    });
+    return this.queue;
+  }
+
+  private async flush(): Promise<void> {
+    for (const logKey of localKeys(LOG_PREFIX)) {
+      const change = this.pending.has(logKey) ? null : readLocal(logKey);
+      if (isChange(change)) this.enqueue(change);
+    }
+    const batch = new Map(this.pending);
+    if (this.persistent) {
+      // Opened for each use, because an open connection keeps a page out of the back/forward cache.
+      const db = await openDB<Tables>(DATABASE, 1, {
+        upgrade: (fresh) => void fresh.createObjectStore('items', { keyPath: 'key' }).createIndex('revision', 'revision'),
+      });
+      await this.commit(db, batch).finally(() => db.close());
+    } else this.stored = applyChanges(this.stored, batch);
+    for (const logKey of batch.keys()) {
+      this.pending.delete(logKey);
+      this.unlogged.delete(logKey);
+      removeLocal(logKey);
+    }
+  }
+
+  private async commit(db: IDBPDatabase<Tables>, batch: ReadonlyMap<string, Change>): Promise<void> {
+    const mirrored = this.mirrorChecked ? [] : readMirror();
+    const tx = db.transaction('items', batch.size + mirrored.length === 0 ? 'readonly' : 'readwrite', { durability: 'strict' });
+    const exchange = async (): Promise<readonly Row[]> => {
+      const read = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(this.revision, true));
+      // The rows stay readable if the write fails, as it does on a full disk.
+      this.remember(read);
+      const { stored } = this;
+      const revision = Math.max(this.revision + 1, Date.now());
+      const next = applyChanges(new Map([...mirrored.map(toEntry), ...stored]), batch);
+      const written = [...next].filter(([key, value]) => stored.get(key) !== value).map(([key, value]) => ({ key, value, revision }));
+      try {
+        for (const row of written) await tx.store.put!(row);
+      } catch (error) {
+        if (tx.error === null) tx.abort();
+        throw error;
+      }
+      return [...read, ...written];
+    };
+    const [rows] = await Promise.all([exchange(), tx.done]);
+    this.remember(rows);
+    this.mirrorChecked = true;
+    // An item counts as migrated in the mirror only if the mirror has the item too.
+    if (writeMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
+      writeMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
+  }
+
+  /** `rows` are in order of revision. */
+  private remember(rows: readonly Row[]): void {
+    this.stored = new Map([...this.stored, ...rows.map(toEntry)]);
+    this.revision = rows.at(-1)?.revision ?? this.revision;
+  }
+
+  private enqueue(change: Change): string {
+    const logKey = `${LOG_PREFIX}${change.writer}.${change.sequence}`;
+    this.pending.set(logKey, change);
+    this.sequence = Math.max(this.sequence, change.sequence);
+    return logKey;
+  }
+
+  private nextSequence(): number {
+    return Math.max(this.sequence + 1, Date.now());
+  }
+
+  private publish(): void {
+    this.items = applyChanges(this.stored, this.pending);
+    this.listener.changed(this.items);
+  }
+}
+
+const toEntry = ({ key, value }: Row): readonly [string, unknown] => [key, value];
+
+const isChange = (found: unknown): found is Change =>
+  v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidItem(found.key, value));
+
+function applyChanges(items: Items, changes: ReadonlyMap<string, Change>): Items {
+  const next = new Map(items);
+  for (const { type, writer, sequence, key, before, after } of [...changes.values()].sort((a, b) => a.sequence - b.sequence)) {
+    if (sequence <= Number(next.get(`applied/${writer}`) ?? 0)) continue;
+    if (type === 'edit') applyEdit(next, key, before, after);
+    else applyImport(next, key, after);
+    next.set(`applied/${writer}`, sequence);
+  }
+  return next;
+}
+
+function withTimeout(work: Promise<void>): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error('The database did not answer.')), TIMEOUT_MS);
+    work.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}

@@ -1,0 +1,31 @@
+// What a lesson points out, as a style of its own: panels draw themselves anew all the time, and a rule finds their parts each time. It
+// relies on what they carry anyway: `data-part` on a panel; `data-card`, `data-client`, `data-slot` on a node, a client and a slot in it; the
+// name of a drawer, on it and on its button in the rail.
+import { useChoices, type Lit } from '../../../ui/state/choices.ts';
+
+export function LitStyle() {
+  const lit = useChoices((c) => c.lit);
+  return lit === null ? null : <style>{styleOf(lit)}</style>;
+}
+
+export function styleOf({ panel, nodes, slots, clients }: Lit): string {
+  if (panel === 'numbers') return `[aria-label='Numbers'] { box-shadow: inset 0 0 0 2px var(--ink); }`;
+  const part = `[data-part='${panel}']`;
+  const ring = 'stroke: var(--ink); stroke-dasharray: none;';
+  const cap = 'border-radius: var(--radius-1); background: var(--accent); color: var(--accent-ink);';
+  const rules = [
+    ...nodes.map((n) =>
+      panel === 'log'
+        ? `.log-label[data-node='${n}'] { ${cap} --node: var(--accent-ink); }`
+        : `[data-card='${n}']:not(:focus-visible) .stage-node-halo { ${ring} stroke-width: 5; stroke-opacity: 0.5; opacity: 1; }`,
+    ),
+    // In the log, the slot's number above its column.
+    ...slots.map((s) => `[data-row='0'][data-slot='${s}'] { ${cap} }`),
+    ...clients.map((c) => `[data-client='${c}']:not(:focus-visible) rect { ${ring} stroke-width: 3; }`),
+  ];
+  if (rules.length > 0) return rules.map((r) => `${part} ${r}`).join('\n');
+  // Within the panel and above what it holds: outside, the edge of its column would cut it off.
+  const radius = panel === 'checks' ? 'pill' : '3';
+  const frame = `content: ''; position: absolute; inset: 0; z-index: 1; border: 2px solid var(--ink); border-radius: var(--radius-${radius});`;
+  return `${part} { position: relative; }\n${part}::after { ${frame} pointer-events: none; }`;
+}

@@ -1,0 +1,55 @@
+// Proposers, acceptors and learners of one slot, apart: what each node does in each role at the moment shown. In a real system, as here, a node has all three.
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { CellFrame, Frame, NodeFrame } from '../../../core/view/frame.ts';
+
+export function Roles({ slot }: { readonly slot: number }) {
+  const frame = useRunState((s) => s.frame);
+  if (frame === null) return null;
+  return (
+    <table className="lesson-roles" data-part="roles" aria-label={`Who does what in slot ${slot}`}>
+      <thead>
+        <tr>
+          <th scope="col">Node</th>
+          <th scope="col">Proposer</th>
+          <th scope="col">Acceptor</th>
+          <th scope="col">Learner</th>
+        </tr>
+      </thead>
+      <tbody>
+        {frame.nodes.map((node) => {
+          const { proposer, acceptor, learner } = rolesOf(node, cellOf(frame, node, slot));
+          return (
+            <tr key={node.id} data-down={node.status === 'up' ? undefined : true}>
+              <th scope="row">n{node.id}</th>
+              <td>{proposer}</td>
+              <td>{acceptor}</td>
+              <td>{learner}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+function cellOf({ log }: Frame, { id }: NodeFrame, slot: number): CellFrame | undefined {
+  return log.rows.find((r) => r.node === id)?.cells[slot - log.first];
+}
+
+interface InRoles {
+  readonly proposer: string;
+  readonly acceptor: string;
+  readonly learner: string;
+}
+
+export function rolesOf({ status, role, ballot, promised }: NodeFrame, cell: CellFrame | undefined): InRoles {
+  if (status === 'crashed') return { proposer: '', acceptor: 'down', learner: '' };
+  const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted ${cell.text} in ${cell.ballot.text}`;
+  const promise = promised === null ? '' : `promised ${promised.text}`;
+  const knows = cell !== undefined && (cell.state === 'chosen' || cell.state === 'applied');
+  return {
+    proposer: role === 'candidate' ? `asks with ${ballot?.text ?? ''}` : role === 'leader' ? `proposes in ${ballot?.text ?? ''}` : '',
+    acceptor: [promise, vote].filter((t) => t !== '').join(', '),
+    learner: knows ? `knows ${cell.text}` : '',
+  };
+}

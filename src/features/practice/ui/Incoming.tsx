@@ -1,0 +1,49 @@
+// What has come to the node: a message with its fields, or the end of a time-out; and what the node did since the step before.
+import { isClient, nameOf } from '../../../base/units.ts';
+import type { Step } from '../model/exercise.ts';
+import { plural } from '../../../base/words.ts';
+import { specOf } from '../../../core/sim/messages/table.ts';
+
+export function Incoming({ step }: { readonly step: Step }) {
+  const { input, node } = step.situation;
+  return (
+    <>
+      {step.since.length > 0 && (
+        <details className="practice-since">
+          <summary>
+            Meanwhile: {plural(step.since.length, 'event')} at n{node.id}
+          </summary>
+          <ol>
+            {step.since.map((text, i) => (
+              <li key={i}>{text}</li>
+            ))}
+          </ol>
+        </details>
+      )}
+      <section className="practice-message" aria-label="What comes">
+        {input.kind === 'message' ? (
+          <>
+            <h3>
+              {input.message.type} <span>{input.from === node.id ? 'its own, now synced' : `from ${nameOf(input.from)}`}</span>
+            </h3>
+            <dl>
+              {specOf(input.message)
+                .fields(input.message)
+                .filter(([name]) => !isClient(input.from) || name !== 'Session')
+                .map(([name, value]) => (
+                  <div key={name}>
+                    <dt>{name}</dt>
+                    <dd>{value}</dd>
+                  </div>
+                ))}
+            </dl>
+          </>
+        ) : (
+          <h3 id="practice-comes">
+            Time-out <span>no leader was heard</span>
+          </h3>
+        )}
+      </section>
+    </>
+  );
+}

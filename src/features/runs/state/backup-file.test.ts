@@ -1,0 +1,48 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { fingerprint } from '../../../base/fingerprint.ts';
+import { isBackup, MAX_BACKUP_BYTES, readBackup, writeBackup, type Backup } from './backup-file.ts';
+
+const BACKUP: Backup = {
+  runs: [{ id: 'a' }],
+  items: [
+    ['lesson/own-1', { name: 'a', text: '# “Grüße”\u00a0日本語 🙂\r\n' }],
+    ['practice/A1', { right: 1, wrong: 2 }],
+  ],
+  preferences: { theme: 'dark' },
+};
+const TEXT = await writeBackup(BACKUP).text();
+const read = (text: string): ReturnType<typeof readBackup> => readBackup(new Blob([text]));
+
+it('computes the checksums that existing backups contain', () => {
+  expect(fingerprint({ b: [1, 'ü'], a: null })).toMatchInlineSnapshot(`"03a65e2f6a3e38"`);
+});
+
+it.each([
+  ['as written', TEXT],
+  ['with a BOM and CRLF', `\ufeff${TEXT.replaceAll('\n', '\r\n')}`],
+  ['reformatted', JSON.stringify(JSON.parse(TEXT), null, 2)],
+  ['in UTF-16', new Uint8Array(Buffer.from(`\ufeff${TEXT}`, 'utf16le'))],
+])('reads a backup %s', async (_, content) => {
+  const file = new Blob([content]);
+  expect([await isBackup(file), await readBackup(file)]).toEqual([true, { ok: true, value: { ...BACKUP, damaged: 0 } }]);
+});
+
+it('names the cause of a refusal', async () => {
+  expect(await read(TEXT.slice(0, -20))).toMatchObject({ error: expect.stringContaining('incomplete') });
+  expect(await read(TEXT.replace('"version":1', '"version":2'))).toMatchObject({ error: expect.stringContaining('newer version') });
+  expect(await readBackup({ size: MAX_BACKUP_BYTES + 1 } as Blob)).toMatchObject({ error: expect.stringContaining('500 MB') });
+});
+
+it('returns only intact entries of a corrupted file, and counts the others', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.nat(TEXT.length), fc.nat(5), fc.string({ maxLength: 3 }), async (at, removed, inserted) => {
+      const result = await read(TEXT.slice(0, at) + inserted + TEXT.slice(at + removed));
+      if (!result.ok) return;
+      const { runs, items, damaged } = result.value;
+      expect([...BACKUP.runs, ...BACKUP.items]).toEqual(expect.arrayContaining([...runs, ...items]));
+      expect(runs.length + items.length + damaged).toBe(3);
+    }),
+    { numRuns: 500 },
+  );
+});

@@ -1,0 +1,72 @@
+// The backup file: one JSON document with a checksum for each entry. docs/guide/runs.md describes the format.
+import * as v from 'valibot';
+import { fingerprint } from '../../../base/fingerprint.ts';
+import { ok, refuse, type Result } from '../../../base/result.ts';
+import { isValidItem } from '../../lessons/state/content-items.ts';
+import { encodingOf } from '../../../ui/state/file-text.ts';
+import { checkKept, sharedPreferences, type Kept } from '../../../ui/state/kept.ts';
+
+const FORMAT = 'synod-backup';
+const VERSION = 1;
+/** Just below the longest string that Chromium can hold. */
+export const MAX_BACKUP_BYTES = 500_000_000;
+const SNIFF_BYTES = 1_000;
+
+export interface Backup {
+  /** Records of runtime/storage/run-backup.ts, which validates them. */
+  readonly runs: readonly unknown[];
+  readonly items: readonly (readonly [key: string, value: unknown])[];
+  readonly preferences: Partial<Kept>;
+}
+
+export interface ParsedBackup extends Backup {
+  /** How many entries were skipped because they are damaged. */
+  readonly damaged: number;
+}
+
+/** The file is pure ASCII, so it survives a change of encoding. */
+export function writeBackup({ runs, items, preferences }: Backup): Blob {
+  const entries = (values: readonly unknown[]): string[] =>
+    values.map((data, i) => `${i === 0 ? '' : ','}\n${asciiJson({ sum: fingerprint(data), data })}`);
+  const head = `{"format":"${FORMAT}","version":${VERSION},"preferences":${asciiJson(preferences)},`;
+  return new Blob([head, '\n"items":[', ...entries(items), '],\n"runs":[', ...entries(runs), ']}\n'], { type: 'application/json' });
+}
+
+const asciiJson = (value: unknown): string =>
+  JSON.stringify(value).replace(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
+async function decode(file: Blob): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+}
+
+/** Reads only both ends of the file. The format's name is at the end if a tool has reordered the keys. */
+export async function isBackup(file: Blob): Promise<boolean> {
+  const ends = await decode(new Blob([file.slice(0, SNIFF_BYTES), file.slice(-SNIFF_BYTES)]));
+  return /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(ends);
+}
+
+const Head = v.object({ format: v.literal(FORMAT), version: v.number() });
+const Body = v.object({ items: v.array(v.unknown()), runs: v.array(v.unknown()), preferences: v.optional(v.unknown()) });
+const Entry = v.object({ sum: v.string(), data: v.unknown() });
+const Pair = v.tuple([v.string(), v.unknown()]);
+const DAMAGED = 'The backup is incomplete or damaged. Copy or download it again.';
+
+export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
+  if (file.size > MAX_BACKUP_BYTES) return refuse(`The backup is larger than the limit of ${MAX_BACKUP_BYTES / 1e6} MB.`);
+  try {
+    const found: unknown = JSON.parse(await decode(file));
+    if (!v.is(Head, found)) return refuse(DAMAGED);
+    if (found.version > VERSION) return refuse('The backup was made by a newer version of Synod. Update Synod and try again.');
+    if (!v.is(Body, found)) return refuse(DAMAGED);
+    const runs = intactData(found.runs);
+    const items = intactData(found.items).filter((item): item is [string, unknown] => v.is(Pair, item) && isValidItem(item[0], item[1]));
+    const damaged = found.runs.length + found.items.length - runs.length - items.length;
+    return ok({ runs, items, preferences: sharedPreferences(checkKept(found.preferences)), damaged });
+  } catch {
+    return refuse(DAMAGED);
+  }
+}
+
+const intactData = (entries: readonly unknown[]): unknown[] =>
+  entries.flatMap((entry) => (v.is(Entry, entry) && entry.sum === fingerprint(entry.data) ? [entry.data] : []));

@@ -1,0 +1,94 @@
+// "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
+import { create } from 'zustand';
+import { equalJson } from '../../../base/fingerprint.ts';
+import { joinWords, plural } from '../../../base/words.ts';
+import { MAX_BACKUP_BYTES, readBackup, writeBackup, type Backup } from './backup-file.ts';
+import { useChoices } from '../../../ui/state/choices.ts';
+import { idOf, isValidItem, keyForLesson, kindOf, type Item } from '../../lessons/state/content-items.ts';
+import { content } from '../../lessons/state/content.ts';
+import { downloadFile } from '../../../ui/state/download.ts';
+import { engine } from '../../../ui/state/engine.ts';
+import { readPreferences, sharedPreferences } from '../../../ui/state/kept.ts';
+import { askRunStorage } from './run-storage.ts';
+import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
+
+export const useBackup = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
+
+const MAX_PROBLEMS_SHOWN = 5;
+
+async function whileBusy<T>(title: string, task: () => Promise<T>): Promise<T> {
+  useBackup.setState({ busy: true });
+  showNotice({ id: 'backup-busy', tone: 'info', title, text: 'Keep this tab open until it is done.' });
+  try {
+    return await task();
+  } finally {
+    dismissNotice('backup-busy');
+    useBackup.setState({ busy: false });
+  }
+}
+
+export const backUpEverything = (): Promise<void> =>
+  whileBusy('Backing up', async () => {
+    // The reply comes after the engine has stored all earlier requests.
+    await engine.request('digest').catch(() => null);
+    const [exported, synced] = await Promise.all([askRunStorage({ type: 'export', run: null }), content.load()]);
+    const runs = 'error' in exported ? [] : exported.records;
+    const items = [...content.items].filter(([key, value]) => isValidItem(key, value));
+    const file = writeBackup({ runs, items, preferences: sharedPreferences(useChoices.getState()) });
+    if (file.size > MAX_BACKUP_BYTES) {
+      const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
+      return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text });
+    }
+    const problems = 'error' in exported ? [exported.error] : [...exported.problems];
+    if (useRunState.getState().run?.storage.kind === 'memory')
+      problems.unshift('The open run is only in memory: save it as a separate file.');
+    if (!synced) problems.unshift('The storage failed, so the backup has only the lessons and answers that this tab shows.');
+    const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
+    downloadFile(name, file);
+    const holds = describe(runs.length, items) || 'only your preferences';
+    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup holds ${holds}.`, problems);
+  });
+
+/** Merges a backup into this browser's data. Resolves to an error message if the file was refused, otherwise to null. */
+export const restoreBackup = (file: Blob, name: string): Promise<string | null> =>
+  whileBusy('Restoring the backup', async () => {
+    const read = await readBackup(file);
+    if (!read.ok) {
+      showNotice({ id: 'backup', tone: 'error', title: `${name} was not restored`, text: `${read.error} Nothing was changed.` });
+      return read.error;
+    }
+    const { runs, items, preferences, damaged } = read.value;
+    const problems = damaged === 0 ? [] : [`Skipped ${plural(damaged, 'damaged item')}.`];
+    await content.sync();
+    const before = content.items;
+    if (!(await content.import(followLessons(items)))) problems.push('The lessons and answers could not be stored. Keep the backup file.');
+    const changed = [...content.items].filter(([key, value]) => isValidItem(key, value) && !equalJson(before.get(key), value));
+    useChoices.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
+    const imported = runs.length === 0 ? { added: 0, problems: [] } : await askRunStorage({ type: 'import', records: runs });
+    problems.push(...('error' in imported ? [imported.error] : imported.problems));
+    const added = describe('error' in imported ? 0 : imported.added, changed);
+    const nothing = problems.length === 0 ? 'This browser already has everything in the backup.' : 'Nothing was added.';
+    const title = problems.length === 0 ? 'The backup was restored' : 'The backup was not fully restored';
+    report(title, added === '' ? nothing : `Added ${added}. Nothing was overwritten.`, problems);
+    return null;
+  });
+
+/** A lesson whose ID is taken by another text is restored under a new ID. This moves its answers to that ID. */
+function followLessons(items: Backup['items']): Backup['items'] {
+  const ids = new Map<string, string>();
+  for (const [key, value] of items)
+    if (kindOf(key) === 'lesson') ids.set(idOf(key), idOf(keyForLesson(content.items, key, (value as Item<'lesson'>).text)));
+  return items.map(([key, value]) => [kindOf(key) === 'lesson' ? key : key.replace(/own-\w+/, (id) => ids.get(id) ?? id), value]);
+}
+
+function describe(runs: number, items: Backup['items']): string {
+  const lessons = items.filter(([key]) => kindOf(key) === 'lesson').length;
+  const parts = [runs > 0 && plural(runs, 'run'), lessons > 0 && plural(lessons, 'lesson'), items.length > lessons && 'your progress'];
+  return parts.some(Boolean) ? joinWords(parts.filter((part) => part !== false)) : '';
+}
+
+function report(title: string, summary: string, problems: readonly string[]): void {
+  const hidden = problems.length - MAX_PROBLEMS_SHOWN;
+  const sentences = [summary, ...problems.slice(0, MAX_PROBLEMS_SHOWN), ...(hidden > 0 ? [`${plural(hidden, 'more run')} failed.`] : [])];
+  showNotice({ id: 'backup', tone: problems.length === 0 ? 'info' : 'warning', title, text: sentences.join(' ') });
+}

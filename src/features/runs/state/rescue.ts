@@ -1,0 +1,20 @@
+// Recovery actions for when the engine cannot open a run.
+import { engine } from '../../../ui/state/engine.ts';
+import { download } from '../../../ui/state/files.ts';
+import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { askRunStorage } from './run-storage.ts';
+import { startFrom } from '../../../ui/state/tab.ts';
+
+export async function saveStored(): Promise<void> {
+  const answer = await askRunStorage({ type: 'trace', run: startFrom(useRunState.getState().run, null).wanted ?? null });
+  if ('error' in answer) return showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: answer.error });
+  download(answer.name, answer.text);
+  const text = 'The run can be opened from it again, here or in another browser.';
+  showNotice({ id: 'saved', tone: 'info', title: `Saved as ${answer.name}`, text });
+}
+
+/** A new run begins; the one that does not open stays where it is. */
+export const startFresh = (): Promise<void> => engine.restart({ fresh: true }).catch(() => undefined);
+export const tryAgain = (): Promise<void> => engine.restart().catch(() => undefined);
+/** A file that is being opened: the run at hand stays. */
+export const stopOpening = (): Promise<unknown> => engine.request('stop-opening').catch(() => undefined);

@@ -1,0 +1,100 @@
+// My runs: all that this browser keeps, the one used last first. A press opens one; the one before stays in the list.
+import { useEffect, useState } from 'react';
+import { Archive, ArchiveRestore, FolderClock, FolderOpen, Globe } from 'lucide-react';
+import { backUpEverything, useBackup } from '../state/backup.ts';
+import { useChoices } from '../../../ui/state/choices.ts';
+import { sayPromise, usePromise } from '../../../ui/state/promise.ts';
+import { lookAtRuns, useRuns } from '../state/runs.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { KeptRun } from '../../../runtime/host/protocol.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { TextField } from '../../../ui/kit/Field.tsx';
+import { chooseFile } from '../../../ui/kit/OpenFile.tsx';
+import { DeleteDialog } from './DeleteDialog.tsx';
+import { RunCard } from './RunCard.tsx';
+import { findRuns } from './run-words.ts';
+import './runs.css';
+
+/** So many are looked through with the eye. */
+const FEW = 8;
+
+export function RunsDrawer() {
+  const kept = useRuns((r) => r.runs);
+  const open = useRunState((s) => s.run);
+  const ready = useRunState((s) => s.engine === 'ready');
+  const promised = usePromise((p) => p.promised);
+  const busy = useBackup((b) => b.busy);
+  const [search, setSearch] = useState('');
+  const [deleting, setDeleting] = useState<KeptRun | null>(null);
+  useEffect(() => {
+    if (ready && !busy) void lookAtRuns();
+  }, [ready, busy, open?.id, open?.title]);
+  // What is known of the open one is newer than the list.
+  const runs = (kept ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
+  const found = findRuns(runs, search);
+  return (
+    <div className="runs">
+      <p className="runs-intro">Every world, lesson and file that you open becomes a run of its own. This browser keeps them here.</p>
+      <div className="runs-head">
+        <Button icon={Globe} onClick={openWorlds}>
+          New run
+        </Button>
+        <Button icon={FolderOpen} keys="open" tooltip="Open a run that was saved as a file" onClick={chooseFile}>
+          Open a run file
+        </Button>
+      </div>
+      <div className="runs-head">
+        <Button
+          icon={Archive}
+          aria-disabled={busy || undefined}
+          tooltip="Save all runs, lessons and answers as one file"
+          onClick={() => void (busy || backUpEverything())}
+        >
+          Back up everything
+        </Button>
+        <Button icon={ArchiveRestore} tooltip="Add the contents of a backup file. Nothing is overwritten." onClick={chooseFile}>
+          Restore
+        </Button>
+      </div>
+      {runs.length > FEW && (
+        <TextField
+          label="Search my runs"
+          bare
+          placeholder={`Search ${runs.length} runs`}
+          value={search}
+          onChange={(e) => setSearch(e.target.value)}
+        />
+      )}
+      {kept !== null && found.length === 0 && <Nothing searched={runs.length > 0} onAll={() => setSearch('')} />}
+      <ul className="runs-list" aria-label="My runs">
+        {found.map((run) => (
+          <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
+        ))}
+      </ul>
+      {runs.length > 0 && <p className="runs-intro">Synod removes older, unmodified runs of built-in worlds. {sayPromise(promised)}</p>}
+      {deleting !== null && <DeleteDialog run={deleting} onDone={() => setDeleting(null)} />}
+    </div>
+  );
+}
+
+function Nothing({ searched, onAll }: { readonly searched: boolean; readonly onAll: () => void }) {
+  return searched ? (
+    <EmptyState
+      title="No run has these words in its title"
+      action={
+        <Button size="sm" onClick={onAll}>
+          Show all runs
+        </Button>
+      }
+    />
+  ) : (
+    <EmptyState icon={FolderClock} title="No run is kept yet" text="Open a world or a lesson: its run is kept here from then on." />
+  );
+}
+
+function openWorlds(): void {
+  useChoices.setState((c) => {
+    c.drawer = 'worlds';
+  });
+}

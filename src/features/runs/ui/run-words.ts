@@ -1,0 +1,44 @@
+// What a card in the list of runs says: when it was last open, how long it is, what it takes.
+import { formatSpan, plural } from '../../../base/words.ts';
+import type { KeptRun } from '../../../runtime/host/protocol.ts';
+import { formatBytes } from '../../../ui/kit/format.ts';
+
+const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long' });
+const DAY_AND_YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
+const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
+
+/** `today, 14:05` · `yesterday, 9:30` · `3 December` · `3 December 2025`. */
+export function sayDay(millis: number, now: number): string {
+  const [then, today] = [new Date(millis), new Date(now)];
+  const yesterday = new Date(now);
+  yesterday.setDate(today.getDate() - 1);
+  if (then.toDateString() === today.toDateString()) return `today, ${CLOCK.format(then)}`;
+  if (then.toDateString() === yesterday.toDateString()) return `yesterday, ${CLOCK.format(then)}`;
+  return (then.getFullYear() === today.getFullYear() ? DAY : DAY_AND_YEAR).format(then);
+}
+
+export const titleOf = ({ title }: Pick<KeptRun, 'title'>): string => (title === '' ? 'A run without a title' : title);
+
+/** When it was last open, and when it began. `open`: it is open now. */
+export function sayWhen({ begun, used }: KeptRun, open: boolean, now: number): string {
+  if (begun === 0) return 'Open it to see more.';
+  const last = open ? 'Open now' : `Last open ${sayDay(used, now)}`;
+  const sameDay = new Date(begun).toDateString() === new Date(used).toDateString();
+  return sameDay ? last : `${last} · begun ${sayDay(begun, now).replace(/,.*/, '')}`;
+}
+
+export function sayLength({ begun, events, at, bytes }: KeptRun): string {
+  if (begun === 0) return '';
+  return `${plural(events, 'event')}, ${formatSpan(at)} · ${formatBytes(bytes)}`;
+}
+
+export function describeUse({ touched, custom }: KeptRun): string {
+  if (touched) return 'Modified, kept';
+  return custom === true ? 'Kept until you delete it' : 'Unmodified built-in world';
+}
+
+/** The runs whose titles have all the words. */
+export function findRuns(runs: readonly KeptRun[], search: string): readonly KeptRun[] {
+  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
+  return runs.filter((run) => words.every((word) => titleOf(run).toLowerCase().includes(word)));
+}

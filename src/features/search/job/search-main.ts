@@ -1,0 +1,5 @@
+// The entry of the search's worker.
+import { makeSearch } from './search.ts';
+import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
+
+serveBeside(makeSearch);

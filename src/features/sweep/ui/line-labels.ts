@@ -1,0 +1,70 @@
+// Where the names of a chart's lines stand: at a line's end, above or below it, and never on one another. Pure.
+import type { Frame, XAxis, YAxis } from '../../../ui/kit/axis.ts';
+import type { Chart, Place } from './charts-of.ts';
+
+export interface LineLabel {
+  readonly of: 'measured' | 'model' | 'before' | 'reference';
+  readonly text: string;
+  readonly x: number;
+  readonly y: number;
+  readonly anchor: 'start' | 'end';
+}
+
+/** In em: how far a name stands above its line, below it, and how wide a letter is. */
+const ABOVE = 0.6;
+const BELOW = 1.4;
+const LETTER = 0.56;
+
+interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+type Point = readonly [x: number, y: number];
+
+export function placeLabels(chart: Chart, xAxis: XAxis, yAxis: YAxis, frame: Frame, em: number): readonly LineLabel[] {
+  const pointsOf = (places: readonly Place[] | null | undefined): readonly Point[] =>
+    (places ?? []).flatMap(([value, y]) => (y === null ? [] : [[xAxis.x(value), yAxis.y(Math.min(y, yAxis.cap ?? Infinity))] as const]));
+  const lines = [chart.measured, chart.model, chart.before, chart.reference?.places].map(pointsOf);
+  const taken: (LineLabel & { readonly box: Box })[] = [];
+  const add = (of: LineLabel['of'], text: string, points: readonly Point[], end: 'first' | 'last'): void => {
+    if (points.length === 0) return;
+    const places = (end === 'first' ? ['first', 'last'] : ['last', 'first']).flatMap((at) => {
+      const anchor = at === 'first' ? ('start' as const) : ('end' as const);
+      const [px, py] = at === 'first' ? points[0]! : points.at(-1)!;
+      const x = anchor === 'start' ? Math.max(frame.left, px - 0.25 * em) : Math.min(frame.width - 0.125 * em, px + 0.5 * em);
+      return [py - ABOVE * em, py + BELOW * em].map((y) => ({ of, text, x, y, anchor, box: boxOf(text, x, y, anchor, em) }));
+    });
+    const free = places.filter((l) => isInside(l.box, frame, em) && taken.every((t) => !meet(t.box, l.box)));
+    // Best where no line runs through it; its own end is better than the other one.
+    const best = free.find((l) => lines.every((points) => !runsThrough(points, l.box))) ?? free.find((l) => l.anchor === places[0]!.anchor);
+    if (best !== undefined) taken.push(best);
+  };
+  add('measured', 'measured', lines[0]!, 'last');
+  add('model', 'model', lines[1]!, 'last');
+  add('reference', chart.reference?.label ?? '', lines[3]!, 'first');
+  add('before', 'before', lines[2]!, 'first');
+  return taken;
+}
+
+function boxOf(text: string, x: number, y: number, anchor: LineLabel['anchor'], em: number): Box {
+  const width = text.length * LETTER * em;
+  const left = anchor === 'start' ? x : x - width;
+  return { left, right: left + width, top: y - 0.9 * em, bottom: y + 0.2 * em };
+}
+
+const isInside = ({ top, bottom }: Box, frame: Frame, em: number): boolean => top >= 0 && bottom <= frame.height - frame.bottom + 0.1 * em;
+
+const meet = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+/** A line’s height over the left and right edge of what it crosses says whether it passes above, below or through it. */
+function runsThrough(points: readonly Point[], { left, right, top, bottom }: Box): boolean {
+  return points.slice(1).some(([x2, y2], i) => {
+    const [x1, y1] = points[i]!;
+    if (x2 <= left || x1 >= right || x1 === x2) return false;
+    const at = (x: number): number => y1 + ((y2 - y1) * (Math.min(x2, Math.max(x1, x)) - x1)) / (x2 - x1);
+    const [a, b] = [at(left), at(right)];
+    return Math.max(a, b) > top && Math.min(a, b) < bottom;
+  });
+}

@@ -1,0 +1,39 @@
+// Two runs under one time: both are shown after all that has happened in them by then.
+import type { Micros } from '../../../base/units.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { Answer } from '../model/what-if.ts';
+import { frameOf } from '../../../runtime/host/sender.ts';
+import type { FromWhatIf, ToWhatIf } from './what-if-protocol.ts';
+
+/** The cards show a few slots; there is no log beside them. */
+const VIEW = { firstSlot: null, slots: 8 };
+/** Playing on goes event by event; what lies further off is had from a keyframe. */
+const NEAR_MICROS = 100_000;
+
+export function momentOf({ sides, until }: Answer, request: Extract<ToWhatIf, { type: 'show' | 'step' }>): FromWhatIf {
+  const timelines = [sides[0].timeline, sides[1].timeline] as const;
+  const at = Math.min(until, request.type === 'show' ? request.at : stepFrom(timelines, request));
+  const next = timelines.map((t) => goTo(t, at));
+  const nextAt = at >= until ? null : Math.min(until, ...next);
+  const frame = (t: Timeline): Frame => ({ ...frameOf(t, VIEW), nextAt });
+  return { type: 'moment', at, nextAt, frames: [frame(timelines[0]), frame(timelines[1])] };
+}
+
+/** Returns when the next thing happens in the run; at its end, never. */
+function goTo(t: Timeline, at: Micros): Micros {
+  if (at < t.shown.at || at - t.shown.at > NEAR_MICROS) t.seekTime(at);
+  while (!t.atTip && (t.nextAt() ?? Infinity) <= at) t.forward();
+  return t.atTip ? Infinity : (t.nextAt() ?? Infinity);
+}
+
+/** The time of the next event of either run; back: of the last one before. */
+function stepFrom(timelines: readonly [Timeline, Timeline], { from, direction }: Extract<ToWhatIf, { type: 'step' }>): Micros {
+  const next = timelines.map((t) => goTo(t, from));
+  return direction === 1 ? Math.min(...next) : Math.max(...timelines.map((t) => lastBefore(t, from)));
+}
+
+function lastBefore(t: Timeline, at: Micros): Micros {
+  while (t.shown.at >= at && t.shown.event > 0) t.seek(t.shown.event - 1);
+  return t.shown.event === 0 ? 0 : t.shown.at;
+}

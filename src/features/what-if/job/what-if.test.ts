@@ -1,0 +1,76 @@
+// A story told again as its worker does it: a trace in, what was done; a change, what came of it; then any moment of both runs, and the other run as a
+// trace that opens.
+import { expect, it } from 'vitest';
+import { onlyTitle } from '../../../core/history/about.ts';
+import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { writeTrace, readTrace } from '../../../core/trace/trace-file.ts';
+import type { FromWhatIf, ToWhatIf } from './what-if-protocol.ts';
+import { makeWhatIf } from './what-if.ts';
+
+const opened = openScenario(
+  'cluster 3 clients=2 seed=3\ntimeout n1\nrun until acknowledged 2\nrun until in flight 1 Accept\ncrash n1\nrun 400ms',
+);
+if (!opened.ok) throw new Error(opened.error);
+const { header, journal, startEvent: tip } = opened.value;
+const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
+const trace = writeTrace({ ...onlyTitle('A crash'), header, branches, journal: new Map([[0, journal]]), current: 0 }, new Map());
+
+type Heard<T extends FromWhatIf['type']> = Extract<FromWhatIf, { type: T }>;
+
+/** Asks one thing after another; resolves with each answer. */
+function talk() {
+  let hear: (message: FromWhatIf) => void = () => undefined;
+  let fail: (error: unknown) => void = () => undefined;
+  const { receive } = makeWhatIf({
+    post: (message) => message.type !== 'progress' && hear(message),
+    now: () => performance.now(),
+    sleep: () => new Promise((go) => setImmediate(go)),
+    failed: (error) => fail(error),
+  });
+  return <T extends FromWhatIf['type']>(message: unknown, type: T): Promise<Heard<T>> =>
+    new Promise((resolve, reject) => {
+      fail = reject;
+      hear = (heard) => {
+        expect(heard).toMatchObject({ type });
+        resolve(heard as Heard<T>);
+      };
+      receive(message as ToWhatIf);
+    });
+}
+
+it('tells what was done, compares, and shows both runs at any time', async () => {
+  const ask = talk();
+  const { story } = await ask({ type: 'tell', trace, branch: 0 }, 'story');
+  expect(story.map((s) => s.act)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
+  const { frame } = await ask({ type: 'compare', wanted: 'sync=20ms' }, 'ready');
+  expect(frame.verdict[0]).toMatch(/\.$/);
+  expect(frame.difference!.at).toBeGreaterThan(0);
+  const shown = await ask({ type: 'show', at: frame.difference!.at }, 'moment');
+  expect(shown.frames.map((f) => f.config.syncMicros)).toEqual([1_000, 20_000]);
+  const next = await ask({ type: 'step', from: shown.at, direction: 1 }, 'moment');
+  expect(next.at).toBe(shown.nextAt);
+  expect((await ask({ type: 'step', from: next.at, direction: -1 }, 'moment')).at).toBe(
+    shown.frames.reduce((t, f) => Math.max(t, f.at), 0),
+  );
+  const end = await ask({ type: 'show', at: frame.until * 2 }, 'moment');
+  expect(end).toMatchObject({ at: frame.until, nextAt: null });
+});
+
+it('writes the other run as a trace, and what was done as a scenario', async () => {
+  const ask = talk();
+  await ask({ type: 'tell', trace, branch: 0 }, 'story');
+  const scenario = await ask({ type: 'write', what: 'scenario' }, 'written');
+  expect(openScenario(scenario.text)).toMatchObject({ ok: true, value: { title: 'A crash' } });
+  await ask({ type: 'compare', wanted: 'window=1' }, 'ready');
+  const other = await ask({ type: 'write', what: 'trace' }, 'written');
+  expect(readTrace(other.text)).toMatchObject({ ok: true, value: { run: { header: { config: { window: 1 } } } } });
+});
+
+it('refuses what it cannot do', async () => {
+  const ask = talk();
+  expect((await ask({ type: 'compare', wanted: 'window=1' }, 'refused')).error).toMatch(/expected a run first/);
+  await ask({ type: 'tell', trace, branch: 0 }, 'story');
+  expect((await ask({ type: 'compare', wanted: 'window=8' }, 'refused')).error).toMatch(/expected a setting that differs/);
+  expect((await ask({ type: 'compare', wanted: 'widow=8' }, 'refused')).error).toMatch(/expected an option/);
+  expect((await ask({ type: 'show', at: 1 }, 'refused')).error).toMatch(/expected a comparison first/);
+});

@@ -1,0 +1,49 @@
+// A comparison as a line of text, so that an address can open it again: what is different, from which event on, up to where the run had come,
+// and the conditions that a person has changed. `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
+import { ok, refuse, type Result } from '../../../base/result.ts';
+import type { EventNumber } from '../../../base/units.ts';
+import { parseCondition, printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { printChange, readChange, type Change } from './change.ts';
+
+export interface Wanted {
+  readonly change: Change;
+  /** 0: from the beginning. */
+  readonly from: EventNumber;
+  /** So many events of the run count; null: all. */
+  readonly to: EventNumber | null;
+  /** By the act’s place in the story, from 0. */
+  readonly whens: ReadonlyMap<number, Condition>;
+}
+
+const MOST_TEXT = 4_000;
+
+export function printWanted({ change, from, to, whens }: Wanted): string {
+  const parts = [printChange(change)];
+  if (from > 0) parts.push(`from ${from}`);
+  if (to !== null) parts.push(`to ${to}`);
+  for (const [step, when] of whens) parts.push(`act ${step + 1}: ${printCondition(when)}`);
+  return parts.join('; ');
+}
+
+/** Refused with what was found and what was expected: an address may come from anywhere. */
+export function readWanted(text: string): Result<Wanted> {
+  if (text.length > MOST_TEXT) return refuse(`The comparison has ${text.length} characters; expected at most ${MOST_TEXT}.`);
+  const [first = '', ...rest] = text.split(';').map((part) => part.trim());
+  const change = readChange(first);
+  if (!change.ok) return change;
+  let from = 0;
+  let to: EventNumber | null = null;
+  const whens = new Map<number, Condition>();
+  for (const part of rest) {
+    const bound = /^(from|to) (\d{1,9})$/.exec(part);
+    const act = /^act (\d{1,4}): (.+)$/.exec(part);
+    if (bound?.[1] === 'from') from = Number(bound[2]);
+    else if (bound !== null) to = Number(bound[2]);
+    else if (act !== null) {
+      const when = parseCondition(act[2]!);
+      if (!when.ok) return when;
+      whens.set(Number(act[1]) - 1, when.value);
+    } else return refuse(`The comparison has “${part}”; expected “from” or “to” and an event, or “act”, its number and a condition.`);
+  }
+  return ok({ change: change.value, from, to, whens });
+}

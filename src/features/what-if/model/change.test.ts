@@ -1,0 +1,41 @@
+// What is to be different, as the words that an address carries, and as what a running cluster takes.
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
+import { printWanted, readWanted } from './ask-text.ts';
+import { canChangeLive, inputsOf, takesBack, withChange, type Change } from './change.ts';
+
+const CHANGES: readonly Change[] = [
+  { syncMicros: 20_000, window: 1 },
+  { nodes: 5, switches: ['own-value', 'reply-early'] },
+  { switches: [] },
+  { lossPpm: 50_000, fifo: true, syncPolicy: 'each' },
+];
+
+describe('what is different', () => {
+  it('is read from an address as it was written', () => {
+    for (const change of CHANGES) {
+      const wanted = { change, from: 0, to: null, whens: new Map() };
+      expect(readWanted(printWanted(wanted))).toEqual({ ok: true, value: wanted });
+    }
+    const text = 'window=1; from 120; to 900; act 2: in flight 1 Accept 14';
+    const read = readWanted(text);
+    expect(read.ok && printWanted(read.value)).toBe(text);
+  });
+
+  it('is refused with what was found and what was expected', () => {
+    for (const text of ['', 'window=0', 'nodes=12', 'sync', 'window=1; act 1: nonsense', 'window=1; until 3', 'x'.repeat(5_000)]) {
+      const read = readWanted(text);
+      expect(read.ok ? 'read' : read.error, text.slice(0, 40)).toMatch(/expected .*\.$/);
+    }
+  });
+
+  it('changes a running cluster where that takes it', () => {
+    expect(canChangeLive(DEFAULT_CONFIG, { syncMicros: 5_000, window: 8 })).toBe(true);
+    expect(canChangeLive(DEFAULT_CONFIG, { nodes: 3 })).toBe(false);
+    expect(canChangeLive(DEFAULT_CONFIG, { switches: ['own-value'] })).toBe(false);
+    expect(canChangeLive(DEFAULT_CONFIG, { window: 32 })).toBe(false);
+    expect(inputsOf(DEFAULT_CONFIG, { syncMicros: 5_000 })).toEqual([{ kind: 'set', field: 'syncMicros', value: 5_000 }]);
+    expect(withChange(DEFAULT_CONFIG, { window: 32 })).toMatchObject({ window: 32, alpha: 32 });
+    expect(takesBack({ kind: 'set', field: 'syncMicros', value: 1 }, { syncMicros: 5_000 })).toBe(true);
+  });
+});

@@ -1,0 +1,59 @@
+// Where two runs begin to differ: in what happens, whenever that is; and where nothing else differs, in when it happens. Leaders are compared in
+// their order, chosen entries slot by slot.
+import { nameOf, type Micros, type Slot } from '../../../base/units.ts';
+import { termsOf } from '../../../core/sim/terms.ts';
+import type { Account, Choice } from './account.ts';
+
+export interface Difference {
+  /** What happens differs, or only when. */
+  readonly in: 'what' | 'when';
+  /** When it shows in each run; null: there it does not happen. */
+  readonly at: readonly [Micros | null, Micros | null];
+  /** What there is in each, a few words. */
+  readonly says: readonly [string, string];
+}
+
+/** The first difference, by the earlier of its two times; null: there is none. */
+export function firstDifference(a: Account, b: Account): Difference | null {
+  const found = [...ofChecks(a, b), ...ofLeaders(a, b), ...ofSlots(a, b)];
+  const earliest = (kind: Difference['in']): Difference | null =>
+    found
+      .filter((d) => d.in === kind)
+      .reduce<Difference | null>((first, d) => (first === null || timeOf(d) < timeOf(first) ? d : first), null);
+  return earliest('what') ?? earliest('when');
+}
+
+/** When it begins, in either run. */
+export const timeOf = ({ at: [a, b] }: Difference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
+
+function* ofChecks(a: Account, b: Account): Generator<Difference> {
+  const [x, y] = [a.violatedAt, b.violatedAt];
+  const says = (at: Micros | null): string => (at === null ? 'every check holds' : 'a check fails');
+  if ((x === null) !== (y === null)) yield { in: 'what', at: [x, y], says: [says(x), says(y)] };
+}
+
+function* ofLeaders(a: Account, b: Account): Generator<Difference> {
+  for (let i = 0; i < Math.max(a.elected.length, b.elected.length); i++) {
+    const [x, y] = [a.elected[i], b.elected[i]];
+    const says = [x, y].map((r) => (r === undefined ? 'no other node comes to lead' : `${nameOf(r.node)} comes to lead`)) as [
+      string,
+      string,
+    ];
+    if (x?.node !== y?.node) return yield { in: 'what', at: [x?.at ?? null, y?.at ?? null], says };
+    if (x!.at !== y!.at) yield { in: 'when', at: [x!.at, y!.at], says };
+  }
+}
+
+// A slot that only one of them has come to is no difference yet.
+function* ofSlots(a: Account, b: Account): Generator<Difference> {
+  for (const [slot, x] of a.choices) {
+    const y = b.choices.get(slot);
+    if (y === undefined) continue;
+    const says: readonly [string, string] = [holds(slot, x), holds(slot, y)];
+    if (x.entry !== y.entry) yield { in: 'what', at: [x.at, y.at], says };
+    else if (x.at !== y.at) yield { in: 'when', at: [x.at, y.at], says };
+  }
+}
+
+const holds = (slot: Slot, { entry, protocol }: Choice): string =>
+  termsOf({ protocol })`${entry === '∅' ? 'a no-op' : entry} is chosen in slot ${slot}`;

@@ -1,0 +1,40 @@
+// A story for a cluster of the other protocol. Its messages and its log are different, so a condition such as “an Accept for slot 8 is under way” means
+// nothing there. Each act comes at the same virtual time instead. An act on a message waits for the message that does the same job.
+import type { Pattern } from '../../../core/scenario/pattern.ts';
+import type { AnyMessageType } from '../../../core/sim/messages/table.ts';
+import type { Step } from './story.ts';
+
+const SAME_JOB: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
+  ['Prepare', 'RequestVote'],
+  ['Promise', 'Vote'],
+  ['Accept', 'AppendEntries'],
+  ['Accepted', 'AppendReply'],
+  ['InstallCheckpoint', 'InstallSnapshot'],
+  ['TakeOver', 'TimeoutNow'],
+];
+
+/** A message that has a slot is no heartbeat. */
+const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };
+
+function counterpart({ type, slot, from, to, content }: Pattern): Pattern {
+  const other = SAME_JOB.find((pair) => pair.some((t) => t === type))?.find((t) => t !== type) ?? type;
+  return { type: other, ballot: null, content, from, to, ...(slot === null ? { slot } : ANY_SLOT) };
+}
+
+export function forOtherProtocol(step: Step): Step {
+  const { act, leader } = step;
+  const timed = { ...step, sameTime: true, after: 0, then: 0 } as const;
+  if (act.kind === 'message') {
+    const pattern = counterpart(act.pattern);
+    return {
+      ...timed,
+      act: { ...act, pattern, which: act.which === 'all' ? 'all' : 'oldest' },
+      when: { kind: 'in-flight', count: 1, pattern },
+    };
+  }
+  if (act.input.kind === 'go-on') return step;
+  if (act.input.kind === 'campaign')
+    return { ...timed, act: { kind: 'input', input: { kind: 'campaign', node: act.input.node } }, when: null };
+  const needsLeader = ('node' in act.input && act.input.node === leader) || ['transfer', 'reconfigure'].includes(act.input.kind);
+  return { ...timed, when: needsLeader ? { kind: 'leader', node: null, ballot: null } : null };
+}

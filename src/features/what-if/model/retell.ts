@@ -1,0 +1,228 @@
+// A story told by another run: executed with other settings, each act is done when its condition holds there. What comes out is a run like every
+// other, and, where an act cannot take place, which and why.
+import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { exactSpan } from '../../../base/words.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import { holds, printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { lastSlot, leadingNode } from '../../../core/scenario/facts.ts';
+import type { ActDirective } from '../../../core/scenario/name-flight.ts';
+import type { Input, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import { inputsFor, isOnLink, nodeMissing } from './inputs-for.ts';
+import { recast, withPart, withUnderstudy, type Cast } from './recast.ts';
+import type { Step } from './story.ts';
+
+/** An act as it came in the other run. */
+export interface Done {
+  /** Its place in the story. */
+  readonly step: number;
+  readonly event: EventNumber;
+  readonly at: Micros;
+}
+
+/** An act that did not come, and a sentence why. */
+export interface NotDone {
+  readonly step: number;
+  readonly why: string;
+}
+
+export interface Retold {
+  readonly header: RunHeader;
+  readonly journal: readonly JournalEntry[];
+  readonly done: readonly Done[];
+  /** There was nothing to do it to. */
+  readonly skipped: readonly NotDone[];
+  /** The first act that cannot take place: there the story ends. Null: it was told to its end. */
+  readonly ends: NotDone | null;
+}
+
+/** Where the story is taken up: everything before is as it was. */
+export interface Opening {
+  readonly moment: Moment;
+  readonly journal: readonly JournalEntry[];
+  readonly at: Micros;
+  /** What is set otherwise from here on. */
+  readonly inputs: readonly Input[];
+}
+
+/** Events between two yields, and those that one act is waited for. */
+const PIECE = 500;
+const MOST_EVENTS = 300_000;
+/** An act is waited for so many times as long as it took in the first run, and so long in any case. */
+const PATIENCE = 10;
+const LEAST_WAIT: Micros = 5_000_000;
+
+/** The steps that are null are left out. Yields how many events are executed. */
+export function* retell(header: RunHeader, story: readonly (Step | null)[], opening?: Opening): Generator<EventNumber, Retold> {
+  const teller = new Teller(opening ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] });
+  const done: Done[] = [];
+  const skipped: NotDone[] = [];
+  let ends: NotDone | null = null;
+  for (const [step, told] of story.entries()) {
+    if (told === null) continue;
+    const result = yield* teller.tell(told);
+    if ('at' in result) done.push({ step, ...result });
+    else if (result.goesOn) skipped.push({ step, why: result.why });
+    else {
+      ends = { step, why: result.why };
+      break;
+    }
+  }
+  return { header, journal: teller.journal, done, skipped, ends };
+}
+
+type Outcome = Omit<Done, 'step'> | { readonly why: string; readonly goesOn: boolean };
+
+/** One run under way. Used once. */
+class Teller {
+  readonly journal: JournalEntry[];
+  private moment: Moment;
+  private at: Micros;
+  private cast: Cast = new Map();
+  /** The highest slot in any log after the last act; and by how much a slot of the story is further on here. */
+  private reached: Slot;
+  private shift = 0;
+
+  constructor({ moment, journal, at, inputs }: Opening) {
+    this.moment = moment.clone();
+    this.journal = [...journal];
+    this.at = at;
+    for (const input of inputs) this.act(input);
+    this.reached = lastSlot(moment.world);
+  }
+
+  /** Waits for the step’s moment and acts. */
+  *tell(step: Step): Generator<EventNumber, Outcome> {
+    if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* this.goOn(step);
+    if (step.sameTime === true) return yield* this.atSameTime(step);
+    if (step.waited > 0) this.shift = this.reached - step.slot;
+    const missing = nodeMissing(recast(step.act, this.castFor(step.leader)), this.moment.world);
+    if (missing !== 0 && !this.replace(missing, step.act)) return { why: `There is no n${missing} there.`, goesOn: isOnLink(step.act) };
+    const why = yield* this.wait(step);
+    if (why !== null) return { why, goesOn: false };
+    return this.perform(step);
+  }
+
+  private *atSameTime(step: Step): Generator<EventNumber, Outcome> {
+    this.shift = 0;
+    if (step.at > this.at) yield* this.pass({ ...step, when: null, after: step.at - this.at });
+    const from = { moment: this.moment.clone(), at: this.at };
+    const isMessage = step.act.kind === 'message';
+    const patience = (isMessage ? 1 : PATIENCE) * this.moment.world.config.electionTimeoutMicros;
+    if (step.when !== null && (yield* this.until(step, patience)) !== null) {
+      this.backTo(from.moment.event, from);
+      return { why: isMessage ? 'The other protocol sends no such message then.' : 'Nobody leads there.', goesOn: true };
+    }
+    const outcome = this.perform(step);
+    return 'why' in outcome ? { ...outcome, goesOn: true } : outcome;
+  }
+
+  private perform(step: Step): Outcome {
+    this.cast = this.castFor(step.leader);
+    const inputs = inputsFor(recast(step.act, this.cast, this.shift), this.moment.world, step.nodes);
+    if (typeof inputs === 'string') return { why: inputs, goesOn: false };
+    const { event } = this.moment;
+    for (const input of inputs) {
+      const refused = this.act(input);
+      if (refused !== null) return { why: refused, goesOn: false };
+    }
+    this.reached = lastSlot(this.moment.world);
+    return { event, at: this.at };
+  }
+
+  // Where no check fails, there is nothing to go on in spite of.
+  private *goOn(step: Step): Generator<EventNumber, Outcome> {
+    const { moment, at } = this;
+    this.moment = moment.clone();
+    if (step.when !== null && (yield* this.until(step, PATIENCE * step.waited)) === null) {
+      const { event } = this.moment;
+      this.act({ kind: 'go-on' });
+      return { event, at: this.at };
+    }
+    Object.assign(this, { moment, at });
+    return { why: 'No check fails there.', goesOn: true };
+  }
+
+  private act(input: Input): string | null {
+    if (input.kind !== 'go-on' && this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
+    this.journal.push({ event: this.moment.event, at: this.at, input });
+    const refused = this.moment.step(this.journal)!.worldNotes.find((n) => n.kind === 'refused');
+    return refused?.kind === 'refused' ? refused.why : null;
+  }
+
+  /** Whoever leads here now plays the part of whoever led there; where nobody does, the parts stay. */
+  private castFor(leader: NodeId): Cast {
+    const here = leadingNode(this.moment.world)?.id ?? 0;
+    return leader === 0 || here === 0 ? this.cast : withPart(this.cast, leader, here);
+  }
+
+  /** In a smaller cluster another follower takes the part of a node that is not there. Of a link or a message there is no other. */
+  private replace(missing: NodeId, act: ActDirective): boolean {
+    const leader = leadingNode(this.moment.world)?.id;
+    const free = this.moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
+    if (free === undefined || isOnLink(act)) return false;
+    this.cast = withUnderstudy(this.cast, missing, free.id);
+    return true;
+  }
+
+  private *wait(step: Step): Generator<EventNumber, string | null> {
+    const missing = step.when === null ? null : yield* this.until(step, Math.max(LEAST_WAIT, PATIENCE * step.waited));
+    if (missing === null) yield* this.pass(step);
+    return missing;
+  }
+
+  /** Executes events until the step’s condition holds; not even one where it holds already. A sentence: it does not come. */
+  private *until(step: Step, patience: Micros): Generator<EventNumber, string | null> {
+    const from = this.at;
+    const first = this.moment.event;
+    let is = this.holds(step, true);
+    while (!is) {
+      const next = this.moment.world.nextAt();
+      if (next === null) return `“${printCondition(this.there(step))}” does not come: nothing happens there any more.`;
+      if (next > from + patience || this.moment.event - first >= MOST_EVENTS)
+        return `“${printCondition(this.there(step))}” does not come within ${exactSpan(Math.min(patience, next - from))}.`;
+      this.step();
+      is = this.holds(step, false);
+      if (this.moment.event % PIECE === 0) yield this.moment.event;
+    }
+    return null;
+  }
+
+  /** Lets the step’s time pass, and then so many events of that instant; but no longer than its condition holds. */
+  private *pass(step: Step): Generator<EventNumber, void> {
+    const from = { moment: this.moment.clone(), at: this.at };
+    const end = this.at + step.after;
+    let left = step.then;
+    for (;;) {
+      const next = this.moment.world.nextAt();
+      if (next === null || next > end || (next === end && left-- === 0)) break;
+      this.step();
+      if (step.when !== null && !this.holds(step, false)) return this.backTo(this.moment.event - 1, from);
+      if (this.moment.event % PIECE === 0) yield this.moment.event;
+    }
+    this.at = Math.max(this.at, Math.min(end, this.moment.world.nextAt() ?? end));
+  }
+
+  private backTo(event: EventNumber, from: { readonly moment: Moment; readonly at: Micros }): void {
+    Object.assign(this, from);
+    while (this.moment.event < event) this.step();
+    while ((this.journal.at(-1)?.event ?? -1) >= event) this.journal.pop();
+  }
+
+  // Past a check that fails too: what comes of it is what one wants to see.
+  private step(): void {
+    if (this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
+    this.moment.step(this.journal);
+    this.at = this.moment.at;
+  }
+
+  /** `before`: no event has come yet since the act before. */
+  private holds(step: Step, before: boolean): boolean {
+    const { record, world, violation } = this.moment;
+    return holds(this.there(step), before ? null : record, world, violation);
+  }
+
+  /** The step’s condition in this run’s own names. */
+  private there({ when, leader, own }: Step): Condition {
+    return recast(when!, this.castFor(leader), own === true ? 0 : this.shift);
+  }
+}

@@ -1,0 +1,90 @@
+// What came of the same story in both runs: the sentence, both clusters under one time, and each act’s time in either.
+import { formatTime } from '../../../base/units.ts';
+import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { WhatIfFrame } from '../job/what-if-protocol.ts';
+import type { Config, FieldName } from '../../../core/sim/config.ts';
+import { FIELDS } from '../../../core/sim/fields.ts';
+import { useWhatIf } from '../state/what-if.ts';
+import type { Change } from '../model/change.ts';
+import { formatValue } from '../../../ui/panels/controls/field-values.ts';
+import { ruleWords } from '../../../ui/panels/controls/rule-words.ts';
+import { TwoClusters } from './TwoClusters.tsx';
+import { TwoTracks } from './TwoTracks.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+
+export function Compared({ frame, change }: { readonly frame: WhatIfFrame; readonly change: Change }) {
+  const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
+  const [first, ...rest] = frame.verdict;
+  return (
+    <>
+      <Status as="div" className="what-if-verdict">
+        <p className="what-if-lead">{first}</p>
+        {rest.length > 0 && (
+          <ul>
+            {rest.map((sentence) => (
+              <li key={sentence}>{sentence}</li>
+            ))}
+          </ul>
+        )}
+      </Status>
+      <TwoClusters
+        names={[change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TITLES[protocol]}`, `What if: ${sayChange(change)}`]}
+      />
+      <TwoTracks sides={frame.sides} until={frame.until} difference={frame.difference} />
+      {change.protocol !== undefined && (
+        <p className="kit-sentence">
+          Pauses also depend on a choice that Synod made: its Multi-Paxos candidate keeps requests until it leads, while its Raft candidate
+          tells clients to try again.
+        </p>
+      )}
+      <ActsCompared frame={frame} />
+    </>
+  );
+}
+
+/** `sync latency 20 ms, window 1`. */
+function sayChange(change: Change): string {
+  return (Object.entries(change) as [keyof Config, unknown][])
+    .map(([name, value]) => {
+      if (name === 'switches')
+        return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(ruleWords).join('”, “')}”`;
+      if (name === 'protocol') return PROTOCOL_TITLES[change.protocol!];
+      if (name === 'nodeSyncMicros') return 'other disks';
+      return `${FIELDS[name].label.toLowerCase()} ${formatValue(name as FieldName, value as string)}`;
+    })
+    .join(', ');
+}
+
+function ActsCompared({ frame }: { readonly frame: WhatIfFrame }) {
+  const story = useWhatIf((s) => s.story) ?? [];
+  if (story.length === 0) return null;
+  return (
+    <details className="what-if-done">
+      <summary>What was done, and when it came in each run</summary>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Act</th>
+            <th scope="col">This run</th>
+            <th scope="col">The other run</th>
+          </tr>
+        </thead>
+        <tbody>
+          {story.map((act, i) => {
+            const there = frame.acts[i];
+            return (
+              <tr key={i}>
+                <th scope="row">{act.act}</th>
+                <td className="mono">{formatTime(act.at)} ms</td>
+                <td className={(there?.at ?? null) === null ? undefined : 'mono'}>
+                  {there === undefined || there.at === null ? there?.not || 'not any more' : `${formatTime(there.at)} ms`}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </details>
+  );
+}

@@ -1,0 +1,73 @@
+// Two clusters side by side, each painted from its own frames under the same time; on a phone one of them at a time. Knows frames, and no protocol.
+import { useRef, useState } from 'react';
+import { sources, useTwoRuns } from '../state/two-runs.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { leaderSentence, stageText } from '../../../core/view/stage-text.ts';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { crowding, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
+import { flowsReason } from '../../../ui/panels/stage/Flows.tsx';
+import { StagePicture } from '../../../ui/panels/stage/StagePicture.tsx';
+import { useStageSize } from '../../../ui/panels/stage/use-size.ts';
+import '../../../ui/panels/stage/stage.css';
+import '../../../ui/panels/stage/flights.css';
+
+type Side = 0 | 1;
+
+export function TwoClusters({ names }: { readonly names: readonly [string, string] }) {
+  const phone = useLayoutMode() === 'phone';
+  const nodes = useTwoRuns((s) => Math.max(...s.frames.map((f) => f?.nodes.length ?? 0)));
+  const [shown, setShown] = useState<Side>(1);
+  const sides: readonly Side[] = phone ? [shown] : [0, 1];
+  return (
+    <>
+      {phone && (
+        <Segmented
+          label="Which run is shown"
+          bare
+          value={String(shown)}
+          options={[
+            { value: '0', label: 'This run' },
+            { value: '1', label: 'The other run' },
+          ]}
+          onChange={(value) => setShown(value === '0' ? 0 : 1)}
+        />
+      )}
+      <div className="two-clusters" data-nodes={crowding(nodes)}>
+        {sides.map((side) => (
+          <Cluster key={side} side={side} name={names[side]} />
+        ))}
+      </div>
+    </>
+  );
+}
+
+function Cluster({ side, name }: { readonly side: Side; readonly name: string }) {
+  const frame = useTwoRuns((s) => s.frames[side]);
+  return (
+    <section className="two-clusters-one" aria-label={name}>
+      <header>
+        <h3>{name}</h3>
+        {frame !== null && <span>{leaderSentence(frame)}</span>}
+      </header>
+      {frame !== null && <Picture frame={frame} side={side} />}
+    </section>
+  );
+}
+
+function Picture({ frame, side }: { readonly frame: Frame; readonly side: Side }) {
+  const ref = useRef<HTMLDivElement>(null);
+  const size = useStageSize(ref);
+  const flows = useTwoRuns((s) => flowsReason(frame, s.playing, s.speed) !== '');
+  return (
+    <div ref={ref} className="stage-body">
+      {size !== null && size.width > 0 && size.height > 0 && (
+        <StagePicture frame={frame} size={size} flows={flows} source={sources[side]} />
+      )}
+      <ul className="unseen">
+        {stageText(frame).map((sentence, i) => (
+          <li key={i}>{sentence}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,152 @@
+// The acceptor: what a node promises and votes for, and what must be on disk before it says so (A1–A5, D2–D4).
+import type { Address, Micros, Slot } from '../../../base/units.ts';
+import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
+import { isRemoved, newestConfiguration } from './configuration.ts';
+import type { Effect } from './effects.ts';
+import { learnCommitIndex } from './learner.ts';
+import { grantLease, isBound, leaseGranted, releaseLease } from './leases.ts';
+import type { Accept, Heartbeat, Message, Prepare, PromiseMessage, ReportedVote } from './messages.ts';
+import type { Node } from './node.ts';
+import type { DiskRecord } from './records.ts';
+import { hearLeader, resetElectionTimer, stepDown } from './role.ts';
+
+/** Keeps the highest round met, so that the next candidacy starts above it (E1). */
+export function noteRound(node: Node, ballot: Ballot): void {
+  if (ballot.round > node.roundSeen) node.roundSeen = ballot.round;
+}
+
+/** A1, A2, D2: promises the ballot, with every vote from `firstSlot` on, or says what it has promised instead. */
+export function onPrepare(node: Node, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
+  if (isRemoved(node, from)) {
+    return answerRemoved(node, from, 'Prepare', out);
+  }
+  if (m.resigned !== undefined) releaseLease(node, m.resigned);
+  if (isBound(node, from, now)) {
+    const { to, until } = leaseGranted(node, now);
+    out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
+    out.push({ kind: 'send', to: from, message: { type: 'Reject', refused: m.ballot, promised: node.promised } });
+    return;
+  }
+  noteRound(node, m.ballot);
+  const order = compareBallots(m.ballot, node.promised);
+  if (order < 0) return refuse(node, from, 'Prepare', m.ballot, out);
+  const promise = makePromise(node, m);
+  out.push({ kind: 'promise', ballot: m.ballot, previous: node.promised, votes: promise.votes.length });
+  if (order > 0) {
+    raisePromise(node, m.ballot, out);
+    node.leader = 0; // an election is under way
+    node.expecting = true;
+    const record: DiskRecord = { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex };
+    writeThenSend(node, record, from, promise, 'promise-before-sync', out);
+  } else writeThenSend(node, null, from, promise, 'promise-before-sync', out);
+  node.heardAt = now;
+  node.preVote = null;
+  resetElectionTimer(node, out); // E1: it has given a promise
+}
+
+/** A4: it is told who the members are. */
+export function answerRemoved(node: Node, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: Effect[]): void {
+  const { slot, members } = newestConfiguration(node);
+  out.push({ kind: 'ignore', what, why: 'removed' });
+  out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
+}
+
+/** A2. The node's own promise, too, is made here. */
+export function makePromise(node: Node, m: Prepare): PromiseMessage {
+  const votes: ReportedVote[] = [];
+  for (let slot = Math.max(m.firstSlot, node.log.floor + 1); slot <= node.log.lastVote(); slot++) {
+    const vote = node.log.vote(slot);
+    if (vote !== undefined) votes.push({ slot, ballot: vote.ballot, entry: vote.entry });
+  }
+  return {
+    type: 'Promise',
+    ballot: m.ballot,
+    firstSlot: m.firstSlot,
+    votes,
+    chosenUpTo: node.commitIndex,
+    checkpointIndex: node.log.floor,
+  };
+}
+
+/** A3, D3: votes, unless it has promised a higher ballot. A vote that is there already is answered again once it is synced. */
+export function onAccept(node: Node, from: Address, m: Accept, now: Micros, out: Effect[]): void {
+  noteRound(node, m.ballot);
+  const order = compareBallots(m.ballot, node.promised);
+  if (order < 0 && !node.settings.broken.has('ignore-promise')) return refuse(node, from, 'Accept', m.ballot, out, m.slot);
+  if (order > 0) raisePromise(node, m.ballot, out);
+  if (order >= 0) hearLeader(node, from, m.ballot, now, out);
+  if (m.slot <= node.log.floor) return answerCovered(node, from, m, order > 0, out);
+  const before = node.log.vote(m.slot);
+  const again = before !== undefined && sameBallot(before.ballot, m.ballot);
+  out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again });
+  const record = again ? null : writeVote(node, m);
+  writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
+  if (order >= 0) learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
+}
+
+// D6: the slot is chosen and a durable checkpoint covers it: that is as good as the vote. The promise may be new, and must be synced.
+function answerCovered(node: Node, from: Address, m: Accept, raised: boolean, out: Effect[]): void {
+  const record: DiskRecord | null = raised ? { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex } : null;
+  out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true });
+  writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
+}
+
+/** Takes the vote into the log in memory, and makes the record that must be synced before anyone hears of it. */
+export function writeVote(node: Node, m: Accept): DiskRecord {
+  const record = { type: 'vote', ballot: m.ballot, slot: m.slot, entry: m.entry, commitIndex: node.commitIndex } as const;
+  node.log.setVote(m.slot, record);
+  return record;
+}
+
+// A5: a leader that it has followed in a higher ballot had that promised by a quorum: whatever leads below is over, whether this node promised or not.
+const highestHeard = ({ promised, leaderBallot, settings }: Node): Ballot =>
+  compareBallots(leaderBallot, promised) > 0 && !settings.broken.has('follow-old-leader') ? leaderBallot : promised;
+
+/** A5: notes the leader, answers, learns. It raises no promise. */
+export function onHeartbeat(node: Node, from: Address, m: Heartbeat, now: Micros, out: Effect[]): void {
+  noteRound(node, m.ballot);
+  if (compareBallots(m.ballot, highestHeard(node)) < 0) return refuse(node, from, 'Heartbeat', m.ballot, out);
+  if (node.role !== 'follower' && compareBallots(m.ballot, node.ballot) > 0) stepDown(node, m.ballot, 'higher-ballot', out);
+  hearLeader(node, from, m.ballot, now, out);
+  learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
+  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: named again, for a node that was down or that CheckpointAt did not reach
+  grantLease(node, from, now);
+}
+
+/** A5: the answer to a heartbeat, unless it was refused. It comes last, since it says what the node has applied by now. */
+export function acknowledge(node: Node, from: Address, m: Heartbeat, readyToLead: boolean, out: Effect[]): void {
+  if (node.leader !== from || !sameBallot(node.leaderBallot, m.ballot)) return;
+  const { ballot, sentAt, round } = m;
+  const { appliedIndex, checkpoint } = node;
+  const ack: Message = { type: 'HeartbeatAck', ballot, sentAt, round, appliedIndex, checkpointIndex: checkpoint?.index ?? 0 };
+  out.push({ kind: 'send', to: from, message: readyToLead ? { ...ack, readyToLead } : ack });
+}
+
+// D4: a refusal waits for nothing.
+function refuse(node: Node, to: Address, what: 'Prepare' | 'Accept' | 'Heartbeat', ballot: Ballot, out: Effect[], slot?: Slot): void {
+  const promised = what === 'Heartbeat' ? highestHeard(node) : node.promised;
+  out.push({ kind: 'refuse', what, ballot, promised, ...(slot === undefined ? {} : { slot }) });
+  out.push({ kind: 'send', to, message: { type: 'Reject', refused: ballot, promised } });
+}
+
+function raisePromise(node: Node, ballot: Ballot, out: Effect[]): void {
+  node.promised = ballot;
+  if (node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
+}
+
+/** D2, D3: the message waits for the record, unless the switch has turned that rule off. */
+export function writeThenSend(
+  node: Node,
+  record: DiskRecord | null,
+  to: Address,
+  message: Message,
+  rule: 'promise-before-sync' | 'vote-before-sync',
+  out: Effect[],
+): void {
+  if (!node.settings.broken.has(rule)) {
+    out.push({ kind: 'write', record, then: [{ to, message }] });
+    return;
+  }
+  out.push({ kind: 'send', to, message });
+  if (record !== null) out.push({ kind: 'write', record, then: [] });
+}

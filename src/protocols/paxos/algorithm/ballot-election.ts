@@ -1,0 +1,83 @@
+// Ballot leader election, after Omni-Paxos (E7–E9). In rounds, each node finds out whom it can reach. Of the nodes that reach a quorum, the one
+// with the highest ballot runs Phase 1. This only decides who tries to lead: safety does not depend on anything here.
+import type { Address, Micros, NodeId } from '../../../base/units.ts';
+import { answerRemoved } from './acceptor.ts';
+import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from './ballot.ts';
+import { campaign } from './candidate.ts';
+import { bitOf, bitsOf, isMember, isQuorumOfAll, isRemoved, mayLead, membersInForce } from './configuration.ts';
+import type { Effect } from './effects.ts';
+import { isBound } from './leases.ts';
+import type { ProbeReply } from './messages.ts';
+import type { BallotElection, Node } from './node.ts';
+
+/** E9: the replies of two rounds may be older than the news of another leader. */
+const ROUNDS_BEFORE_RETRY = 3;
+
+const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
+
+/** Nothing of it is on disk: after a restart a node begins with its lowest ballot. */
+export function startBallotElection(node: Node, out: Effect[]): void {
+  node.ble = { ballot: firstBallot(node.id), elected: NO_BALLOT, connected: bitOf(node.id), leaderless: 0, replies: new Map() };
+  startRound(node, out);
+}
+
+function startRound(node: Node, out: Effect[]): void {
+  const T = node.settings.electionTimeoutMicros;
+  if (isMember(node)) sendProbes(node, out);
+  out.push({ kind: 'timer', timer: 'probe', min: T, max: T });
+}
+
+export function sendProbes(node: Node, out: Effect[]): void {
+  for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
+}
+
+/** E7: it answers with its own ballot, never with the leader's. In the other election modes only the answer itself matters (H3). */
+export function onProbe(node: Node, from: Address, out: Effect[]): void {
+  if (isRemoved(node, from)) return answerRemoved(node, from, 'Probe', out);
+  out.push({ kind: 'send', to: from, message: replyTo(node, from) });
+}
+
+function replyTo(node: Node, asker: Address): ProbeReply {
+  const isConnected = (n: NodeId): boolean => ((node.ble?.connected ?? 0) & bitOf(n)) !== 0;
+  return {
+    type: 'ProbeReply',
+    ballot: node.ble === null ? NO_BALLOT : higherBallot(node.ble.ballot, node.ballot),
+    connected: isConnected(node.id) && mayLead(node),
+    hasLeader: node.leader !== asker && isConnected(node.leader),
+  };
+}
+
+/** E7: a round ends. A leader needs only a Phase 2 quorum (F2). */
+export function onProbeTimer(node: Node, now: Micros, out: Effect[]): void {
+  const ble = node.ble!;
+  const was = (ble.connected & bitOf(node.id)) !== 0;
+  const is = isQuorumOfAll(node, bitsOf([node.id, ...ble.replies.keys()]), node.role === 'leader' ? 'phase2' : 'both');
+  ble.connected = is ? bitOf(node.id) : 0;
+  for (const [n, reply] of ble.replies) if (reply.connected) ble.connected |= bitOf(n);
+  ble.ballot = higherBallot(ble.ballot, node.ballot);
+  if (is !== was && mayLead(node)) out.push({ kind: 'ble', stage: is ? 'connected' : 'disconnected', ballot: ble.ballot });
+  if (is && mayLead(node)) elect(node, ble, now, out);
+  ble.replies.clear();
+  startRound(node, out);
+}
+
+// E8: the highest ballot among the quorum-connected nodes wins. If that is below the last winner, the winner is gone.
+function elect(node: Node, ble: BallotElection, now: Micros, out: Effect[]): void {
+  const replies = [replyTo(node, node.id), ...ble.replies.values()];
+  const top = replies.reduce((high, r) => (r.connected ? higherBallot(high, r.ballot) : high), NO_BALLOT);
+  ble.leaderless = node.role !== 'follower' || replies.some((r) => r.hasLeader) ? 0 : ble.leaderless + 1;
+  const order = compareBallots(top, ble.elected);
+  if (order < 0) {
+    ble.ballot = { round: ble.elected.round + 1, node: node.id };
+    out.push({ kind: 'ble', stage: 'raised', ballot: ble.ballot });
+    return;
+  }
+  if (order > 0) out.push({ kind: 'ble', stage: 'elected', ballot: top });
+  ble.elected = top;
+  if (top.node !== node.id || node.role !== 'follower' || isBound(node, node.id, now)) return;
+  // E9: a ballot that is used up, or overtaken, is replaced only when no neighbour has a leader.
+  if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
+  node.roundSeen = Math.max(node.roundSeen, top.round - 1);
+  ble.leaderless = 0;
+  campaign(node, 'elected', now, out);
+}

@@ -1,0 +1,117 @@
+// A candidate: from its own promise to a quorum of promises, or to nothing (D1, L1, E2). Elected, it goes on in `leader.ts`.
+import type { Address, Micros } from '../../../base/units.ts';
+import { makePromise, noteRound } from './acceptor.ts';
+import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
+import { bitsOf, countMembers, inForce, isQuorumOfAll, membersInForce, neededOf } from './configuration.ts';
+import type { Effect, WhyCandidate } from './effects.ts';
+import { isBound, leaseGranted } from './leases.ts';
+import type { Message, Outgoing, Prepare, PromiseMessage, Reject } from './messages.ts';
+import type { Node } from './node.ts';
+import { backOff, becomeFollower, growth, stepDown } from './role.ts';
+
+/** Q3: it has acknowledged another's heartbeat, and starts no election until that lease is over. */
+export function waitOutLease(node: Node, now: Micros, out: Effect[]): void {
+  const { to, until } = leaseGranted(node, now);
+  const wait = until - now;
+  out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
+  out.push({ kind: 'timer', timer: 'election', min: wait, max: wait });
+}
+
+/** Starts Phase 1 with a ballot above every one that it has met. D1: no Prepare leaves before that ballot is synced. */
+export function campaign(node: Node, why: WhyCandidate, now: Micros, out: Effect[], resigned?: Ballot): void {
+  if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
+  if (node.role === 'leader') becomeFollower(node, out);
+  const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
+  const previous = node.promised;
+  node.roundSeen = ballot.round;
+  node.promised = ballot;
+  node.ballot = ballot;
+  node.role = 'candidate';
+  node.leader = 0;
+  node.expecting = false;
+  node.preVote = null;
+  node.reached = 0;
+  const prepare: Prepare = { type: 'Prepare', ballot, firstSlot: node.commitIndex + 1, ...(resigned && { resigned }) };
+  node.candidacy = { ballot, firstSlot: prepare.firstSlot, promises: new Map(), ...(resigned && { resigned }) };
+  out.push({ kind: 'candidate', ballot, firstSlot: prepare.firstSlot, why });
+  out.push({ kind: 'cancel', timer: 'election' });
+  const own = makePromise(node, prepare);
+  out.push({ kind: 'promise', ballot, previous, votes: own.votes.length });
+  writeOwnPromise(node, prepare, own, out);
+  if (node.settings.broken.has('skip-phase-1')) return;
+  const timeout = node.settings.electionTimeoutMicros * growth(node);
+  out.push({ kind: 'timer', timer: 'candidacy', min: timeout, max: 2 * timeout - 1 });
+  out.push({ kind: 'timer', timer: 'resend', min: node.settings.resendMicros, max: node.settings.resendMicros });
+}
+
+function writeOwnPromise(node: Node, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
+  const prepares = toOthers(node, prepare);
+  // E10: the promise of a node that is no acceptor does not count.
+  const toSelf: Outgoing[] = membersInForce(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
+  const record = { type: 'promise', ballot: prepare.ballot, commitIndex: node.commitIndex } as const;
+  const { broken } = node.settings;
+  if (broken.has('skip-phase-1')) {
+    out.push({ kind: 'write', record, then: [] });
+    return;
+  }
+  const early = [...(broken.has('reuse-ballot') ? prepares : []), ...(broken.has('promise-before-sync') ? toSelf : [])];
+  for (const { to, message } of early) out.push({ kind: 'send', to, message });
+  out.push({ kind: 'write', record, then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
+}
+
+/** The message to every other member, to be held. */
+const toOthers = (node: Node, message: Message): Outgoing[] =>
+  membersInForce(node)
+    .filter((m) => m !== node.id)
+    .map((to) => ({ to, message }));
+
+/** L6: to those who have not answered; behind the sync of its own promise, as the first time (D1). */
+export function resendPrepare(node: Node, out: Effect[]): void {
+  const c = node.candidacy!;
+  const message: Prepare = { type: 'Prepare', ballot: c.ballot, firstSlot: c.firstSlot, ...(c.resigned && { resigned: c.resigned }) };
+  const silent = toOthers(node, message).filter((o) => !c.promises.has(o.to));
+  if (silent.length === 0) return;
+  out.push({ kind: 'resend', what: 'Prepare', slots: [], to: silent.map((o) => o.to) });
+  out.push({ kind: 'write', record: null, then: silent });
+}
+
+/** L1: a promise of the ballot in which this node is a candidate. */
+export function onPromise(node: Node, from: Address, m: PromiseMessage, out: Effect[]): void {
+  const c = node.candidacy;
+  if (c === null || !sameBallot(c.ballot, m.ballot)) return ignore(m, 'stale', out);
+  if (c.promises.has(from)) return ignore(m, 'repeated', out);
+  if (!membersInForce(node).includes(from)) return ignore(m, 'stale', out);
+  c.promises.set(from, m);
+  const next = inForce(node)[0]!;
+  const count = countMembers(next.members, bitsOf(c.promises.keys()));
+  out.push({ kind: 'promised', ballot: c.ballot, by: from, count, needed: neededOf(node, next, 'phase1') });
+}
+
+/** L1: whether a quorum of every configuration in force has promised its ballot. */
+export const isElected = (node: Node): boolean =>
+  node.candidacy !== null &&
+  (node.settings.broken.has('skip-phase-1') || isQuorumOfAll(node, bitsOf(node.candidacy.promises.keys()), 'phase1'));
+
+function ignore(m: Message, why: 'stale' | 'repeated', out: Effect[]): void {
+  out.push({ kind: 'ignore', what: m.type, why });
+}
+
+/** E2, L7: somebody has promised a higher ballot. */
+export function onReject(node: Node, m: Reject, out: Effect[]): void {
+  noteRound(node, m.promised);
+  const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
+  if (!current || compareBallots(m.promised, node.ballot) <= 0) return ignore(m, 'stale', out);
+  stepDown(node, m.promised, 'higher-ballot', out);
+}
+
+/** E2: no quorum came in time. */
+export function onCandidacyTimeout(node: Node, out: Effect[]): void {
+  if (node.role !== 'candidate') return;
+  becomeFollower(node, out);
+  backOff(node, out);
+}
+
+/** E4: requests wait, and nobody leads: the next ballot. */
+export function campaignForQueue(node: Node, now: Micros, out: Effect[]): void {
+  if (node.queue.length > 0) campaign(node, 'request', now, out);
+}

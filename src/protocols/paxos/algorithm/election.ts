@@ -1,0 +1,131 @@
+// When an election begins (E1–E6): no leader was heard for a time-out, or a request waits where none is known. Before it raises a ballot, a node asks
+// the others whether they would promise one: a node that others cannot answer, or do not need, then deposes nobody.
+import type { Address, Micros } from '../../../base/units.ts';
+import { answerRemoved, noteRound } from './acceptor.ts';
+import type { Ballot } from './ballot.ts';
+import { campaign, waitOutLease } from './candidate.ts';
+import {
+  bitOf,
+  countMembers,
+  inForce,
+  isMember,
+  isQuorumOfAll,
+  isRemoved,
+  mayLead,
+  membersInForce,
+  neededOf,
+  newestConfiguration,
+} from './configuration.ts';
+import type { Effect, WhyCandidate, NodeInput } from './effects.ts';
+import { isBound } from './leases.ts';
+import type { PreVote, PreVoteReply } from './messages.ts';
+import type { Node } from './node.ts';
+import { isWitness } from './quorums.ts';
+import { redirectQueue } from './replies.ts';
+import { growth, setElectionTimer } from './role.ts';
+
+/** E5: answers are forgotten after so many time-outs. Until then a late one counts: a time-out may be shorter than the network needs. */
+const MAX_ASKS = 8;
+
+/** E1: no leader was heard for a time-out. E3: in lazy mode that only ends the belief in a leader, unless requests wait. */
+export function onElectionTimeout(node: Node, now: Micros, out: Effect[]): void {
+  if (node.role !== 'follower') return;
+  if (!isMember(node)) {
+    if (remindMembers(node, out)) setElectionTimer(node, growth(node), out);
+    return;
+  }
+  node.expecting = false;
+  // W1, E8: here no time-out starts an election.
+  if (isWitness(node.settings, node.id) || node.ble !== null) {
+    loseLeader(node, out);
+    return redirectQueue(node, out);
+  }
+  if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
+  if (node.settings.election !== 'eager' && node.queue.length === 0) {
+    loseLeader(node, out);
+    node.attempts = 0; // E2: it has waited, and nothing waits for it
+    node.preVote = null;
+    return;
+  }
+  startElection(node, node.attempts > 0 ? 'retry' : 'timeout', now, out);
+}
+
+/** E10: a person asks for an election. */
+export function onAskedToCampaign(
+  node: Node,
+  { round = 0, proposer }: Extract<NodeInput, { kind: 'campaign' }>,
+  now: Micros,
+  out: Effect[],
+): void {
+  const onlyProposes = proposer === true && !isMember(node) && !node.retired.includes(node.id) && node.removedBy === 0;
+  if (node.role === 'leader' || !(mayLead(node) || onlyProposes)) return;
+  node.roundSeen = Math.max(node.roundSeen, round - 1);
+  campaign(node, 'asked', now, out);
+}
+
+/** E5: asks for pre-votes first, unless that is switched off; in Basic mode every command is to run Phase 1 (E4). */
+export function startElection(node: Node, why: WhyCandidate, now: Micros, out: Effect[]): void {
+  if (!node.settings.preVote || node.settings.election === 'basic') return campaign(node, why, now, out);
+  if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
+  loseLeader(node, out);
+  const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
+  const before = node.preVote !== null && node.preVote.asks < MAX_ASKS ? node.preVote : { granted: bitOf(node.id), asks: 0 };
+  node.preVote = { why, granted: before.granted, asks: before.asks + 1 };
+  out.push({ kind: 'pre-vote', stage: 'asked', ballot, node: node.id, why });
+  for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'PreVote', ballot } });
+  setElectionTimer(node, growth(node), out);
+  campaignIfWanted(node, now, out);
+}
+
+function loseLeader(node: Node, out: Effect[]): void {
+  if (node.leader !== 0) out.push({ kind: 'lose-leader', leader: node.leader });
+  node.leader = 0;
+}
+
+/**
+ * E5: yes, unless it leads, has granted a lease (Q3), or has heard another leader, or promised a ballot, less than T ago. It promises nothing by that, and its own time-out
+ * goes on: a node that asks and asks keeps nobody else from an election.
+ */
+export function onPreVote(node: Node, from: Address, m: PreVote, now: Micros, out: Effect[]): void {
+  if (isRemoved(node, from)) return answerRemoved(node, from, 'PreVote', out);
+  const heard = node.leader !== from && node.heardAt !== null && now - node.heardAt < node.settings.electionTimeoutMicros;
+  const granted = node.role !== 'leader' && !heard && !isBound(node, from, now);
+  out.push({ kind: 'pre-vote', stage: granted ? 'granted' : 'refused', ballot: m.ballot, node: from });
+  out.push({ kind: 'send', to: from, message: { type: 'PreVoteReply', ballot: m.ballot, granted, promised: node.promised } });
+}
+
+/** E5: the last answer of each node counts. With a quorum of every configuration in force it becomes a candidate. */
+export function onPreVoteReply(node: Node, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
+  noteRound(node, m.promised);
+  const p = node.preVote;
+  if (p === null) {
+    out.push({ kind: 'ignore', what: 'PreVoteReply', why: 'stale' });
+    return;
+  }
+  p.granted = m.granted ? p.granted | bitOf(from) : p.granted & ~bitOf(from);
+  const next = inForce(node)[0]!;
+  const count = countMembers(next.members, p.granted);
+  out.push({
+    kind: 'pre-vote',
+    stage: 'counted',
+    ballot: m.ballot,
+    node: from,
+    granted: m.granted,
+    count,
+    needed: neededOf(node, next, 'both'),
+  });
+  campaignIfWanted(node, now, out);
+}
+
+function campaignIfWanted(node: Node, now: Micros, out: Effect[]): void {
+  if (node.preVote !== null && isQuorumOfAll(node, node.preVote.granted, 'both')) campaign(node, node.preVote.why, now, out);
+}
+
+/** M6, A4: a leader may be gone before those who come after it know that they do. Until a member says that it knows, it tells them; returns whether it will again. */
+function remindMembers(node: Node, out: Effect[]): boolean {
+  const { slot, members } = newestConfiguration(node);
+  if (!node.retired.includes(node.id) || members.includes(node.id) || node.removedBy >= slot) return false;
+  node.attempts++;
+  for (const to of members) out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
+  return true;
+}

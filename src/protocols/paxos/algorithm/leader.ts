@@ -1,0 +1,320 @@
+// The leader: from its quorum's promises to proposals, votes counted, slots chosen (L1–L6, R1, D3, D5).
+import { assert } from '../../../base/assert.ts';
+import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { writeThenSend, writeVote } from './acceptor.ts';
+import { compareBallots, NO_BALLOT, sameBallot } from './ballot.ts';
+import { campaign, campaignForQueue } from './candidate.ts';
+import { noteDone } from './checkpoint.ts';
+import {
+  bitOf,
+  countMembers,
+  governing,
+  isQuorum,
+  isQuorumOfAll,
+  membersInForce,
+  neededOf,
+  newestConfiguration,
+  type Configuration,
+} from './configuration.ts';
+import type { Effect } from './effects.ts';
+import { NOOP, type Entry } from '../../common/entry.ts';
+import { advanceCommitIndex, askForEntries, markChosen } from './learner.ts';
+import { grantLease, leasesAllow } from './leases.ts';
+import type { Accept, Accepted, Heartbeat, HeartbeatAck, PromiseMessage } from './messages.ts';
+import type { Leadership, Node, Reported } from './node.ts';
+import { isWitness } from './quorums.ts';
+import { becomeFollower, stepDown } from './role.ts';
+import { noteFastest, votersFor } from './thrifty.ts';
+
+/** L2: a leader that cannot learn what it must starts another election after this many time-outs. */
+const MAX_LEARN_TRIES = 3;
+const EVERYONE = -1;
+
+/** L1–L3: elected, it takes over with the promises that it has: learns what is chosen, proposes what may have been, fills what nobody reported. */
+export function takeOver(node: Node, now: Micros, out: Effect[]): void {
+  const promises = [...node.candidacy!.promises];
+  node.role = 'leader';
+  node.candidacy = null;
+  node.attempts = 0;
+  node.leader = node.id;
+  node.leaderBallot = node.ballot;
+  if (node.settings.broken.has('forget-lease-holders')) node.holders.clear();
+  const l = makeLeadership(node);
+  node.leadership = l;
+  for (const [by, promise] of promises) mergeReport(node, l, by, promise);
+  for (const m of membersInForce(node)) l.heard.set(m, now); // they have the same time to answer
+  if (node.settings.broken.has('skip-phase-1')) l.promised = EVERYONE;
+  l.nextSlot = l.chosenUpTo + 1;
+  out.push({ kind: 'lead', ballot: l.ballot, quorum: promises.map(([n]) => n) });
+  out.push({ kind: 'cancel', timer: 'candidacy' });
+  setLeaderTimers(node, out);
+  if (node.settings.election !== 'basic') sendHeartbeat(node, now, out);
+  if (l.chosenUpTo > node.commitIndex) learnFirst(node, out);
+}
+
+function makeLeadership(node: Node): Leadership {
+  const { ballot, commitIndex } = node;
+  return {
+    ballot,
+    nextSlot: commitIndex + 1,
+    proposals: new Map(),
+    chosenUpTo: commitIndex,
+    learnFrom: node.id,
+    checkpointed: 0,
+    reproposes: false,
+    learnTries: 0,
+    recoverTo: commitIndex,
+    reported: new Map(),
+    promised: 0,
+    inFlight: new Map(),
+    round: 0,
+    served: false,
+    batchDue: false,
+    batchWaits: false,
+    checkpointRound: null,
+    change: null,
+    transfer: null,
+    fastest: 0,
+    announces: false,
+    learners: [],
+    unapplied: new Map(),
+    acks: new Map(),
+    heard: new Map(),
+    reads: [],
+  };
+}
+
+function setLeaderTimers(node: Node, out: Effect[]): void {
+  const { heartbeatMicros, resendMicros, election } = node.settings;
+  if (election !== 'basic') out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
+  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+}
+
+/** L2, L3, M4: what one promise adds: how far the log is chosen and covered, and per slot the vote with the highest ballot. */
+export function mergeReport(node: Node, l: Leadership, by: NodeId, promise: PromiseMessage): void {
+  l.promised |= bitOf(by);
+  const chosen = Math.max(promise.chosenUpTo, promise.checkpointIndex);
+  if (chosen > l.chosenUpTo) {
+    l.chosenUpTo = chosen;
+    l.learnFrom = by;
+  }
+  l.checkpointed = Math.max(l.checkpointed, promise.checkpointIndex);
+  l.recoverTo = Math.max(l.recoverTo, l.chosenUpTo);
+  for (const v of promise.votes) {
+    if (v.slot < l.nextSlot) continue; // proposed in this ballot already
+    const known = l.reported.get(v.slot);
+    const order = known === undefined ? 1 : compareBallots(v.ballot, known.ballot);
+    if (order > 0) l.reported.set(v.slot, { ballot: v.ballot, entry: v.entry, by: [by] });
+    else if (order === 0) l.reported.set(v.slot, { ...known!, by: [...known!.by, by] });
+    l.recoverTo = Math.max(l.recoverTo, v.slot);
+    // M2: what it governs is not known until it is applied.
+    if (order > 0 && v.slot > node.commitIndex) noteUnapplied(l, v.slot, node.log.chosen(v.slot) ?? v.entry);
+  }
+}
+
+function noteUnapplied(l: Leadership, slot: Slot, entry: Entry): void {
+  if (entry.type === 'configuration') l.unapplied.set(slot, slot + entry.after);
+  else l.unapplied.delete(slot);
+}
+
+/** L2: chosen already, though not known here: learned from whoever knows, or re-proposed when that takes too long. */
+export function learnFirst(node: Node, out: Effect[]): void {
+  const { learnFrom, chosenUpTo } = node.leadership!;
+  const T = node.settings.electionTimeoutMicros;
+  askForEntries(node, learnFrom, chosenUpTo, out);
+  out.push({ kind: 'timer', timer: 'learn', min: T, max: T });
+}
+
+/** L2: learning took longer than a time-out: what no checkpoint covers is re-proposed; for the rest it asks again, and at last starts a new election. */
+export function onLearnTimeout(node: Node, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null || node.commitIndex >= l.chosenUpTo) return;
+  l.reproposes = true;
+  if (node.commitIndex < l.checkpointed) {
+    if (++l.learnTries >= MAX_LEARN_TRIES) return campaign(node, 'retry', now, out);
+    learnFirst(node, out);
+  }
+}
+
+/** L2 again, then L3: proposes what Phase 1 has shown may be chosen, as far as it may. */
+export function proposeRecovered(node: Node, l: Leadership, out: Effect[]): void {
+  if (l.reproposes) proposeChosen(node, l, out);
+  while (node.leadership === l && l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) proposeReported(node, l, l.nextSlot++, out);
+}
+
+/**
+ * Q2, Q3: only once every slot found in Phase 1 is chosen and known; and Phase 1 was held with the members that govern the next slot (M4), or
+ * others may have chosen there what this leader has not heard of.
+ */
+export const phase1IsDone = (node: Node, l: Leadership): boolean =>
+  node.commitIndex >= l.recoverTo && isQuorum(node, governing(node, node.commitIndex + 1), l.promised, 'phase1');
+
+/** L1, L4, M2–M4: within α of the commit index, under configurations that are known, with promises from a quorum of the one that governs. */
+export function mayPropose(node: Node, l: Leadership, slot: Slot): boolean {
+  if (slot > node.commitIndex + node.settings.alpha || node.commitIndex < l.checkpointed) return false;
+  if (node.settings.broken.has('two-memberships')) return true;
+  for (const [at, from] of l.unapplied) if (at > node.appliedIndex && slot >= from) return false;
+  return isQuorum(node, governing(node, slot), l.promised, 'phase1');
+}
+
+// L2: a quorum’s reports hold a vote in every slot that is chosen and that no checkpoint covers; else a higher ballot has chosen there since (L7).
+function proposeChosen(node: Node, l: Leadership, out: Effect[]): void {
+  for (let slot = Math.max(node.commitIndex, l.checkpointed) + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
+    if (node.log.chosen(slot) !== undefined || l.proposals.has(slot)) continue;
+    const r = l.reported.get(slot);
+    if (r === undefined) return stepDown(node, NO_BALLOT, 'overtaken', out);
+    propose(node, slot, r.entry, 'adopted', out, r);
+  }
+}
+
+// L3: what may have been chosen is proposed again under its own ballot; where nobody reported a vote, a no-op.
+function proposeReported(node: Node, l: Leadership, slot: Slot, out: Effect[]): void {
+  if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // learned, or proposed, meanwhile
+  const r = l.reported.get(slot);
+  if (r !== undefined && !node.settings.broken.has('own-value')) propose(node, slot, r.entry, 'adopted', out, r);
+  else propose(node, slot, NOOP, 'filled', out);
+}
+
+/** L5: one entry per (ballot, slot). D3: Accepts leave while its own vote is being synced; that vote counts only after. */
+export function propose(node: Node, slot: Slot, entry: Entry, why: 'new' | 'adopted' | 'filled', out: Effect[], reported?: Reported): void {
+  const l = node.leadership!;
+  const { ballot } = l;
+  assert(!l.proposals.has(slot), 'L5: a leader proposes once in a slot', { slot, ballot });
+  l.proposals.set(slot, { entry, votes: 0, chosen: false, ticks: 0 });
+  noteUnapplied(l, slot, entry);
+  const from = reported ? { from: reported.ballot, reporters: reported.by } : {};
+  out.push({ kind: 'propose', slot, ballot, entry, why, ...from });
+  const accept: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
+  for (const to of votersFor(node, l, slot)) if (to !== node.id) out.push({ kind: 'send', to, message: accept });
+  out.push({ kind: 'vote', slot, ballot, entry, again: false });
+  writeThenSend(node, writeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
+}
+
+/** R1: a quorum of votes in this ballot makes the slot chosen. */
+export function onAccepted(node: Node, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null || !sameBallot(l.ballot, m.ballot)) {
+    out.push({ kind: 'ignore', what: 'Accepted', why: 'stale' });
+    return;
+  }
+  const p = l.proposals.get(m.slot);
+  if (p === undefined || (p.votes & bitOf(from)) !== 0) {
+    out.push({ kind: 'ignore', what: 'Accepted', why: 'repeated' });
+    return;
+  }
+  p.votes |= bitOf(from);
+  l.heard.set(from, now);
+  const c = governing(node, m.slot);
+  const count = countMembers(c.members, p.votes);
+  const needed = neededOf(node, c, 'phase2');
+  out.push({ kind: 'count', slot: m.slot, ballot: m.ballot, by: from, count, needed });
+  if (count < needed) return;
+  if (node.settings.thrifty && !p.chosen) noteFastest(node, l, m.slot, p.votes, out);
+  p.chosen = true;
+  settleChosen(node, m.slot, now, out);
+}
+
+/** R1, Q4: a quorum has voted; the leader takes the slot for chosen when no follower's lease holds it back. */
+function settleChosen(node: Node, slot: Slot, now: Micros, out: Effect[]): void {
+  const l = node.leadership!;
+  const p = l.proposals.get(slot)!;
+  if (!leasesAllow(node, p, now, out)) return;
+  l.proposals.delete(slot);
+  markChosen(node, slot, l.ballot, p.entry, 'quorum', out);
+  advanceCommitIndex(node);
+}
+
+/** Q4: a lease ran out: slots that waited for its holder may go on. */
+export function onLeaseTimer(node: Node, now: Micros, out: Effect[]): void {
+  for (const [slot, p] of [...(node.leadership?.proposals ?? [])]) if (p.chosen) settleChosen(node, slot, now, out);
+}
+
+/** Q2: whose acknowledgements count. Q3: when they were asked. M5: how far a newcomer is. C4: who has its checkpoint. */
+export function onHeartbeatAck(node: Node, from: Address, m: HeartbeatAck, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return;
+  l.heard.set(from, now);
+  const known = l.acks.get(from);
+  l.acks.set(from, {
+    round: Math.max(known?.round ?? 0, m.round),
+    sentAt: Math.max(known?.sentAt ?? 0, m.sentAt),
+    appliedIndex: Math.max(known?.appliedIndex ?? 0, m.appliedIndex),
+  });
+  noteDone(node, from, m.checkpointIndex, out);
+}
+
+/** M6: whether a quorum of the configuration's members has acknowledged that it has applied it, and one of them can lead (W1). */
+export function isKnown(node: Node, l: Leadership, c: Configuration): boolean {
+  let know = c.members.includes(node.id) ? bitOf(node.id) : 0;
+  for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) know |= bitOf(n);
+  return isQuorum(node, c, know, 'phase2') && c.members.some((m) => (know & bitOf(m)) !== 0 && !isWitness(node.settings, m));
+}
+
+/**
+ * E4: when its command is chosen, and all before it is known, nobody stays leader. The commit index is told once, so it must be whole;
+ * the next command runs both phases.
+ */
+export function abdicateIfServed(node: Node, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
+  // M6: first those whom a new configuration names must know of it.
+  if (l.announces && !isKnown(node, l, newestConfiguration(node))) return;
+  sendHeartbeat(node, now, out);
+  out.push({ kind: 'abdicate', ballot: node.ballot });
+  becomeFollower(node, out);
+  campaignForQueue(node, now, out);
+}
+
+export function onHeartbeatTimer(node: Node, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null) return;
+  if (node.settings.checkQuorum && !isQuorumOfAll(node, answering(node, l, now), 'phase2'))
+    return stepDown(node, NO_BALLOT, 'no-quorum', out);
+  sendHeartbeat(node, now, out);
+  const { heartbeatMicros } = node.settings;
+  out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
+}
+
+/** E6: who has answered it during the last 2T, the longest time that a follower waits for a leader; by bits. */
+export function answering(node: Node, l: Leadership, now: Micros): number {
+  let bits = bitOf(node.id);
+  for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= bitOf(n);
+  return bits;
+}
+
+/** To every member and to those that are joining (M5). The leader acknowledges its own (Q3). */
+export function sendHeartbeat(node: Node, now: Micros, out: Effect[]): void {
+  const l = node.leadership!;
+  l.round++;
+  const { ballot, round } = l;
+  const checkpointAt = l.checkpointRound?.index ?? 0;
+  const message: Heartbeat = { type: 'Heartbeat', ballot, commitIndex: node.commitIndex, sentAt: now, round, checkpointAt };
+  for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message });
+  for (const to of l.learners) if (to !== node.id && !membersInForce(node).includes(to)) out.push({ kind: 'send', to, message });
+  grantLease(node, node.id, now);
+}
+
+/** L6: what has been open for a whole interval is sent again to those who have not answered. */
+export function resendAccepts(node: Node, now: Micros, out: Effect[]): void {
+  if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // there is no timer for it
+  const slots: Slot[] = [];
+  const to = new Set<NodeId>();
+  for (const [slot, p] of node.leadership!.proposals) {
+    if (p.ticks++ === 0) continue;
+    slots.push(slot);
+    resendAccept(node, slot, p.entry, p.votes, to, out);
+  }
+  if (slots.length === 0) return;
+  node.leadership!.fastest = 0; // F4: one of them is silent
+  out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
+}
+
+function resendAccept(node: Node, slot: Slot, entry: Entry, votes: number, to: Set<NodeId>, out: Effect[]): void {
+  const { ballot } = node.leadership!;
+  const message: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
+  for (const m of governing(node, slot).members) {
+    if (m === node.id || (votes & bitOf(m)) !== 0) continue;
+    to.add(m);
+    out.push({ kind: 'send', to: m, message });
+  }
+}

@@ -1,0 +1,170 @@
+// Changes of membership through the log (M1–M7, A4): asked of the leader, begun when the newcomers have caught up, proposed as an entry, in force
+// when it is applied and a quorum of the new members has promised the leader's ballot.
+import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { bitOf, countMembers, governing, inForce, isMember, isQuorum, neededOf, newestConfiguration } from './configuration.ts';
+import type { Effect, MembershipPolicy } from './effects.ts';
+import type { Entry } from '../../common/entry.ts';
+import { answering, isKnown, learnFirst, mayPropose, mergeReport, propose, sendHeartbeat } from './leader.ts';
+import { askForEntries } from './learner.ts';
+import type { Members, Prepare, PromiseMessage } from './messages.ts';
+import type { Leadership, MembershipChange, Node } from './node.ts';
+import { isWitness } from './quorums.ts';
+import { redirectQueue } from './replies.ts';
+import { becomeFollower, resetElectionTimer } from './role.ts';
+
+type Stage = Extract<Effect, { kind: 'membership' }>['stage'];
+
+const say = (stage: Stage, members: readonly NodeId[], out: Effect[]): void => {
+  out.push({ kind: 'membership', stage, members });
+};
+
+/** M7: one change at a time, until the former governs. Only the leader can begin one. */
+export function onReconfigure(node: Node, members: readonly NodeId[], policy: MembershipPolicy, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  const open = l !== null && [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex);
+  const underWay = l !== null && (l.change !== null || open || newestConfiguration(node).from > node.commitIndex + 1);
+  const nobodyCanLead = members.every((m) => isWitness(node.settings, m));
+  if (l === null || nobodyCanLead || (underWay && !node.settings.broken.has('two-memberships'))) return say('refused', members, out);
+  l.change = { members, policy, goal: node.commitIndex, since: now, draining: false, caughtUp: false };
+  l.learners = members.filter((m) => !newestConfiguration(node).members.includes(m));
+  say('asked', members, out);
+  if (l.learners.length > 0) sendHeartbeat(node, now, out);
+}
+
+/** M7: the change is given up, as long as it is not proposed. */
+export function onCancelReconfigure(node: Node, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null || l.change === null) return say('not-cancelled', newestConfiguration(node).members, out);
+  say('cancelled', l.change.members, out);
+  l.change = null;
+  l.learners = [];
+}
+
+/** M2, M3, M5: proposes the change when the new members are ready and, stop-the-world, when nothing is open. */
+export function progressChange(node: Node, l: Leadership, now: Micros, out: Effect[]): void {
+  const { change } = l;
+  if (change === null || !areReady(node, l, change, now, out)) return;
+  if (change.policy === 'stop-the-world' && !change.draining) {
+    change.draining = true;
+    say('draining', change.members, out);
+  }
+  const drained = l.proposals.size === 0 && l.nextSlot === node.commitIndex + 1;
+  if ((change.policy === 'stop-the-world' && !drained) || !mayPropose(node, l, l.nextSlot)) return;
+  l.change = null;
+  const after = change.policy === 'stop-the-world' ? 1 : node.settings.alpha;
+  say('proposed', change.members, out);
+  propose(node, l.nextSlot++, { type: 'configuration', members: change.members, after }, 'new', out);
+}
+
+// M5: the newcomers have caught up, and a quorum of the new members answers now: otherwise the change would halt the cluster.
+function areReady(node: Node, l: Leadership, change: MembershipChange, now: Micros, out: Effect[]): boolean {
+  if (!change.caughtUp && haveCaughtUp(node, l, change, now)) {
+    change.caughtUp = true;
+    if (l.learners.length > 0) say('caught-up', l.learners, out);
+  }
+  return change.caughtUp && isQuorum(node, change, answering(node, l, now), 'both');
+}
+
+// M5: within α of the commit index. Under load that runs away from them: then a newcomer learns, in rounds, what was chosen when the round began, and
+// after a round of less than T the rest is soon learned. Whoever has not answered, or has applied nothing, has not begun.
+function haveCaughtUp(node: Node, l: Leadership, change: MembershipChange, now: Micros): boolean {
+  const applied = Math.min(Infinity, ...l.learners.map((m) => l.acks.get(m)?.appliedIndex ?? -1));
+  if (applied >= Math.max(Math.min(1, node.commitIndex), node.commitIndex - node.settings.alpha)) return true;
+  if (applied < change.goal) return false;
+  const quick = now - change.since < node.settings.electionTimeoutMicros;
+  change.goal = node.commitIndex;
+  change.since = now;
+  return quick;
+}
+
+/** M1: the entry is applied: from slot + after on, these members govern. Those that no longer matter are let go. */
+export function applyConfiguration(node: Node, slot: Slot, entry: Extract<Entry, { type: 'configuration' }>, out: Effect[]): void {
+  const from = slot + entry.after;
+  const was = isMember(node);
+  const gone = newestConfiguration(node).members.filter((m) => !entry.members.includes(m) && !node.retired.includes(m));
+  const known = [...node.configurations, { from, slot, members: entry.members }];
+  const first = governing({ configurations: known }, slot + 1);
+  node.configurations = known.slice(known.indexOf(first));
+  if (gone.length > 0) node.retired = [...node.retired, ...gone];
+  out.push({ kind: 'configuration', slot, from, members: entry.members });
+  if (!entry.members.includes(node.id) && gone.includes(node.id)) say('removed', entry.members, out);
+  if (!was && isMember(node)) resetElectionTimer(node, out); // M5: a learner no more, it may start an election
+  const l = node.leadership;
+  if (l === null) return;
+  l.unapplied.delete(slot);
+  l.announces = true;
+  l.learners = [];
+  askForPromises(node, l, out);
+}
+
+// M4: Prepares with the same ballot, to the members of every configuration in force that have not promised it.
+function askForPromises(node: Node, l: Leadership, out: Effect[]): void {
+  const c = newestConfiguration(node);
+  if (isQuorum(node, c, l.promised, 'phase1')) {
+    if (c.from === c.slot + 1) say('resumed', c.members, out);
+    return;
+  }
+  const message: Prepare = { type: 'Prepare', ballot: l.ballot, firstSlot: node.commitIndex + 1 };
+  for (const to of c.members) if (to !== node.id && (l.promised & bitOf(to)) === 0) out.push({ kind: 'send', to, message });
+}
+
+/** M4: what a member of a new configuration reports counts for the slots that this leader has not proposed in. */
+export function onLatePromise(node: Node, l: Leadership, from: Address, m: PromiseMessage, out: Effect[]): void {
+  if ((l.promised & bitOf(from)) !== 0) {
+    out.push({ kind: 'ignore', what: 'Promise', why: 'repeated' });
+    return;
+  }
+  const before = l.promised;
+  const chosenBefore = l.chosenUpTo;
+  mergeReport(node, l, from, m);
+  const next = inForce(node)[0]!;
+  out.push({
+    kind: 'promised',
+    ballot: l.ballot,
+    by: from,
+    count: countMembers(next.members, l.promised),
+    needed: neededOf(node, next, 'phase1'),
+  });
+  if (l.chosenUpTo > Math.max(chosenBefore, node.commitIndex)) learnFirst(node, out);
+  const c = newestConfiguration(node);
+  if (isQuorum(node, c, before, 'phase1') || !isQuorum(node, c, l.promised, 'phase1')) return;
+  say('promises', c.members, out);
+  if (c.from === c.slot + 1) say('resumed', c.members, out);
+}
+
+/** L6, M4: asks again. */
+export function missingPromises(node: Node, out: Effect[]): void {
+  const l = node.leadership;
+  if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) askForPromises(node, l, out);
+}
+
+/** M6: a leader that is no member any more leads until the new configuration governs and a quorum of its members has applied it. */
+export function handOver(node: Node, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  const c = governing(node, node.commitIndex + 1);
+  if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isKnown(node, l, c)) return;
+  sendHeartbeat(node, now, out);
+  say('handed-over', c.members, out);
+  becomeFollower(node, out);
+  redirectQueue(node, out);
+  resetElectionTimer(node, out);
+}
+
+/**
+ * A4: who the members are, as another node knows it. Whoever says so of an older configuration is told of the newer one: a member that does not know that it is
+ * would refuse the candidate that needs its promise. A removed node that is told by a member of what it knew itself may be silent from then on (M6).
+ */
+export function onMembers(node: Node, from: Address, m: Members, out: Effect[]): void {
+  const { slot, members } = newestConfiguration(node);
+  const knows = m.slot === slot && members.includes(node.id) && !members.includes(from);
+  if (m.slot < slot || knows) out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });
+  if (m.slot < slot || m.slot <= node.removedBy) return;
+  // Also where it is removed: as long as the former configuration governs, its promise is needed, and it must know whom it may give it to.
+  if (m.slot > node.commitIndex) askForEntries(node, from, m.slot, out);
+  if (m.members.includes(node.id)) return;
+  if (m.slot === slot && !members.includes(from)) return; // it may be as removed as this node
+  if (isWitness(node.settings, from)) return; // M6: a member that can lead must know
+  node.removedBy = m.slot;
+  say('removed', m.members, out);
+  if (node.role !== 'follower') becomeFollower(node, out);
+}

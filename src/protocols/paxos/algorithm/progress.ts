@@ -1,0 +1,72 @@
+// What has become possible: one call at the end of every step. Whatever the input changed, the node now does all that its state allows, in this
+// order: leads, applies, answers reads, takes a checkpoint, proposes, changes members. So no handler needs to know what its change makes possible.
+import { assert } from '../../../base/assert.ts';
+import type { Micros, Slot } from '../../../base/units.ts';
+import { isElected } from './candidate.ts';
+import { takeDueCheckpoint } from './checkpoint.ts';
+import type { AppliedResult, Effect } from './effects.ts';
+import type { Entry } from '../../common/entry.ts';
+import { abdicateIfServed, proposeRecovered, takeOver } from './leader.ts';
+import { applyConfiguration, handOver, progressChange } from './membership.ts';
+import type { Node } from './node.ts';
+import { isWitness } from './quorums.ts';
+import { answerReads } from './reads.ts';
+import { answerApplied } from './replies.ts';
+import { proposeQueued } from './requests.ts';
+import { progressTransfer } from './transfer.ts';
+
+export function doWhatIsPossible(node: Node, now: Micros, out: Effect[]): void {
+  do {
+    if (isElected(node)) takeOver(node, now, out);
+    const applied = applyChosen(node, out);
+    answerReads(node, now, out);
+    takeDueCheckpoint(node, applied, out);
+    lead(node, now, out);
+  } while (isElected(node));
+}
+
+// First what Phase 1 found (L2, L3), then a transfer (H1) or a change of members (M), then commands (L4).
+function lead(node: Node, now: Micros, out: Effect[]): void {
+  const l = node.leadership;
+  if (l === null) return;
+  proposeRecovered(node, l, out);
+  if (node.leadership === l && l.transfer !== null) progressTransfer(node, l, l.transfer, now, out);
+  if (node.leadership !== l) return;
+  // A leader that the others have removed gets no votes for what it found: a member must do that (M6).
+  if (l.nextSlot <= l.recoverTo) return handOver(node, now, out);
+  progressChange(node, l, now, out); // before commands, which would take every free slot
+  proposeQueued(node, l, out);
+  handOver(node, now, out);
+  abdicateIfServed(node, now, out);
+}
+
+/** R3: applies the chosen prefix in slot order, never past a slot that it does not know to be chosen. Returns whether there was anything. */
+function applyChosen(node: Node, out: Effect[]): boolean {
+  const before = node.appliedIndex;
+  while (node.appliedIndex < node.commitIndex) {
+    node.appliedIndex++;
+    const entry = node.log.chosen(node.appliedIndex);
+    assert(entry !== undefined || node.settings.broken.size > 0, 'R3: every slot up to the commit index holds a chosen entry', {
+      slot: node.appliedIndex,
+    });
+    if (entry !== undefined) applyEntry(node, node.appliedIndex, entry, out);
+  }
+  return node.appliedIndex > before;
+}
+
+function applyEntry(node: Node, slot: Slot, entry: Entry, out: Effect[]): void {
+  // W1: a witness has no state machine. It only follows who the members are.
+  if (isWitness(node.settings, node.id)) {
+    if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
+    return;
+  }
+  const results: AppliedResult[] = [];
+  if (entry.type === 'commands')
+    for (const command of entry.commands) {
+      const { result, repeated } = node.machine.apply(command, !node.settings.broken.has('no-dedup'));
+      results.push({ session: command.session, sequence: command.sequence, result, repeated });
+    }
+  out.push({ kind: 'apply', slot, entry, digest: node.machine.digest(), results });
+  if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
+  for (const r of results) answerApplied(node, r, slot, out);
+}

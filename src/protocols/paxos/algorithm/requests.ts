@@ -1,0 +1,119 @@
+// Clients' requests at a node: taken in, deduplicated, proposed as the window has room (L4, S2, E3, E4, B1).
+import type { Address, Micros } from '../../../base/units.ts';
+import { startElection } from './election.ts';
+import { isMember } from './configuration.ts';
+import type { Effect } from './effects.ts';
+import type { Command } from '../../common/entry.ts';
+import { mayPropose, propose } from './leader.ts';
+import type { Request } from './messages.ts';
+import type { Leadership, Node, WaitingRequest } from './node.ts';
+import { isWitness } from './quorums.ts';
+import { onRead } from './reads.ts';
+import { redirect, reply } from './replies.ts';
+
+/** Requests that a node keeps waiting; more are redirected. */
+const MAX_QUEUE = 1000;
+
+export function onRequest(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
+  if (isWitness(node.settings, node.id)) return redirect(node, client, m, out); // W1
+  if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
+  if (answeredBefore(node, client, m, out)) return;
+  const { session, sequence, operation } = m;
+  if (node.role === 'follower' && !startsPhase1(node)) return redirect(node, client, m, out);
+  if (node.queue.length >= MAX_QUEUE) return redirect(node, client, m, out);
+  node.waiting.set(session, { client, sequence });
+  if (isInFlight(node, m)) {
+    out.push({ kind: 'known', session, sequence, why: 'in-flight' });
+    return;
+  }
+  node.queue.push({ client, session, sequence, operation });
+  if (node.role === 'follower' && !delaysElection(node)) startElection(node, 'request', now, out);
+}
+
+/** Says why a request that has just come waits still, if it does; unless it has started an election, which says enough. */
+export function noteIfQueued(node: Node, { session, sequence }: Request, out: Effect[]): void {
+  if (out.some((e) => e.kind === 'candidate' || e.kind === 'pre-vote')) return;
+  if (node.queue.some((q) => q.session === session && q.sequence === sequence))
+    out.push({ kind: 'queue', session, sequence, why: whyQueued(node), length: node.queue.length });
+}
+
+// A read around the log. Where nobody leads until a request comes (E3, E4), it is a command like any other, and makes somebody lead.
+const bypassesLog = (node: Node, m: Request): boolean =>
+  m.mode === 'stale' || (m.mode !== 'log' && node.settings.election !== 'basic' && !(node.role === 'follower' && startsPhase1(node)));
+
+function whyQueued(node: Node): Extract<Effect, { kind: 'queue' }>['why'] {
+  const l = node.leadership;
+  if (l === null) return 'no-leader';
+  if (l.nextSlot <= l.recoverTo || node.commitIndex < l.chosenUpTo) return 'learning';
+  if (l.transfer?.draining === true) return 'transfer';
+  if (hasRoom(node, l)) return 'batch';
+  return l.nextSlot <= node.commitIndex + node.settings.window ? 'membership' : 'window';
+}
+
+// E3: in lazy mode a request at a node that knows no live leader starts Phase 1 there. E4: in Basic mode every request does.
+function startsPhase1(node: Node): boolean {
+  const { election } = node.settings;
+  if (!isMember(node)) return false;
+  return election === 'basic' || (election === 'lazy' && node.leader === 0);
+}
+
+// E2, E3: not while it backs off, nor (lazy mode) while a candidate that it has promised to may take over. Its time-out will see the queue.
+const delaysElection = (node: Node): boolean =>
+  node.attempts > 0 || node.preVote !== null || (node.expecting && node.settings.election === 'lazy');
+
+// S2: the session table knows the reply.
+function answeredBefore(node: Node, client: Address, m: Request, out: Effect[]): boolean {
+  const last = node.machine.session(m.session);
+  if (last === undefined || m.sequence > last.sequence || node.settings.broken.has('no-dedup')) return false;
+  out.push({ kind: 'known', session: m.session, sequence: m.sequence, why: 'answered' });
+  if (m.sequence === last.sequence) reply(client, { ...m, result: last.result }, node.appliedIndex, out);
+  return true;
+}
+
+const isInFlight = (node: Node, m: Request): boolean =>
+  node.leadership?.inFlight.get(m.session) === m.sequence || node.queue.some((q) => q.session === m.session && q.sequence === m.sequence);
+
+const hasRoom = (node: Node, l: Leadership): boolean =>
+  l.nextSlot <= node.commitIndex + node.settings.window &&
+  l.change?.draining !== true &&
+  l.transfer?.draining !== true &&
+  mayPropose(node, l, l.nextSlot);
+
+/** L4: proposes waiting requests in the next free slots, within the window. B1: several in one entry. E4: one, in Basic mode. */
+export function proposeQueued(node: Node, l: Leadership, out: Effect[]): void {
+  while (node.queue.length > 0 && hasRoom(node, l)) {
+    if (node.settings.election === 'basic' && l.served) return;
+    if (waitsForBatch(node, l, out)) return;
+    const batch = node.queue.splice(0, node.settings.election === 'basic' ? 1 : node.settings.batchSize);
+    l.served = true;
+    for (const q of batch) l.inFlight.set(q.session, q.sequence);
+    const commands = batch.map(({ session, sequence, operation }): Command => ({ session, sequence, operation }));
+    propose(node, l.nextSlot++, { type: 'commands', commands }, 'new', out);
+    if (node.settings.broken.has('reply-early')) for (const q of batch) replyEarly(node, q, out);
+  }
+}
+
+// B1: a batch is proposed when it is full, or when its time is over.
+function waitsForBatch(node: Node, l: Leadership, out: Effect[]): boolean {
+  const { batchSize, batchMicros } = node.settings;
+  if (node.queue.length >= batchSize || batchMicros === 0 || l.batchDue) {
+    if (l.batchWaits) out.push({ kind: 'cancel', timer: 'batch' });
+    l.batchDue = false;
+    l.batchWaits = false;
+    return false;
+  }
+  if (!l.batchWaits) out.push({ kind: 'timer', timer: 'batch', min: batchMicros, max: batchMicros });
+  l.batchWaits = true;
+  return true;
+}
+
+export function onBatchTimer(node: Node): void {
+  if (node.leadership === null) return;
+  node.leadership.batchDue = true;
+  node.leadership.batchWaits = false;
+}
+
+// The rule that D5 holds back: with the switch on, the client hears "done" before anyone else has voted.
+function replyEarly(node: Node, q: WaitingRequest, out: Effect[]): void {
+  reply(q.client, { ...q, result: node.machine.peek(q.operation) }, node.appliedIndex, out);
+}

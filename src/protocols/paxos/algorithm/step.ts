@@ -1,0 +1,192 @@
+// The whole protocol as one pure function (SPEC.md): (state, input) → effects. It changes the state that it is given and touches nothing else: no
+// clock, no network, no disk, no chance. Whoever owns the state carries the effects out (core/sim/node-host.ts). A message is handled by the role that it
+// concerns; then `progress.ts` does what has become possible.
+import { assertNever } from '../../../base/assert.ts';
+import type { Address, Micros } from '../../../base/units.ts';
+import { acknowledge, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
+import { onProbe, onProbeTimer, startBallotElection } from './ballot-election.ts';
+import { sameBallot } from './ballot.ts';
+import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
+import {
+  onCheckpointAt,
+  onCheckpointBound,
+  onCheckpointDone,
+  onCheckpointDue,
+  onCheckpointSaved,
+  onCheckpointTimer,
+  onTruncate,
+} from './checkpoint.ts';
+import type { Effect, NodeInput, TimerName } from './effects.ts';
+import { onAskedToCampaign, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
+import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer, resendAccepts } from './leader.ts';
+import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
+import { barAfterRestart } from './leases.ts';
+import { missingPromises, onCancelReconfigure, onLatePromise, onMembers, onReconfigure } from './membership.ts';
+import type { Message, PromiseMessage } from './messages.ts';
+import type { Node } from './node.ts';
+import { doWhatIsPossible } from './progress.ts';
+import { onLeaseGrant, onLeaseRequest } from './reads.ts';
+import { noteIfQueued, onBatchTimer, onRequest } from './requests.ts';
+import { resetElectionTimer } from './role.ts';
+import { noteReached, onTakeOver, onTransfer, probeIfPreferred, transferToPreferred } from './transfer.ts';
+
+/**
+ * Handles one input. `now` is the node's own clock.
+ * Returns the effects in the order in which they must be carried out.
+ */
+export function step(node: Node, input: NodeInput, now: Micros): Effect[] {
+  const out: Effect[] = [];
+  if (node.damage !== null && input.kind !== 'start') {
+    if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
+    return out;
+  }
+  handle(node, input, now, out);
+  if (node.damage !== null) return out;
+  doWhatIsPossible(node, now, out);
+  if (input.kind === 'message' && input.message.type === 'Heartbeat')
+    acknowledge(node, input.from, input.message, probeIfPreferred(node, now, out), out);
+  if (input.kind === 'message' && input.message.type === 'Request') noteIfQueued(node, input.message, out);
+  return out;
+}
+
+function handle(node: Node, input: NodeInput, now: Micros, out: Effect[]): void {
+  switch (input.kind) {
+    case 'start':
+      return start(node, input.isNew, now, out);
+    case 'message':
+      return onMessage(node, input.from, input.message, now, out);
+    case 'timer':
+      return onTimer(node, input.timer, now, out);
+    case 'campaign':
+      return onAskedToCampaign(node, input, now, out);
+    case 'transfer':
+      return onTransfer(node, input.to, now, out);
+    case 'reconfigure':
+      return onReconfigure(node, input.members, input.policy, now, out);
+    case 'cancel-reconfigure':
+      return onCancelReconfigure(node, out);
+    default:
+      return assertNever(input);
+  }
+}
+
+// D7: what recovery found is told first; then the known chosen entries are replayed through the state machine.
+function start(node: Node, isNew: boolean, now: Micros, out: Effect[]): void {
+  const { replayed, promised, damage } = node;
+  out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
+  if (damage !== null) return;
+  if (!isNew) barAfterRestart(node, now);
+  advanceCommitIndex(node);
+  resetElectionTimer(node, out);
+  if (node.settings.election === 'ble') startBallotElection(node, out);
+}
+
+function onMessage(node: Node, from: Address, m: Message, now: Micros, out: Effect[]): void {
+  switch (m.type) {
+    case 'PreVote':
+      return onPreVote(node, from, m, now, out);
+    case 'PreVoteReply':
+      return onPreVoteReply(node, from, m, now, out);
+    case 'Probe':
+      return onProbe(node, from, out);
+    case 'ProbeReply':
+      node.ble?.replies.set(from, m);
+      return noteReached(node, from);
+    case 'TakeOver':
+      return onTakeOver(node, from, m, now, out);
+    case 'Prepare':
+      return onPrepare(node, from, m, now, out);
+    case 'Promise':
+      return onAnyPromise(node, from, m, out);
+    case 'Accept':
+      return onAccept(node, from, m, now, out);
+    case 'Accepted':
+      return onAccepted(node, from, m, now, out);
+    case 'Reject':
+      return onReject(node, m, out);
+    case 'Heartbeat':
+      return onHeartbeat(node, from, m, now, out);
+    case 'HeartbeatAck':
+      onHeartbeatAck(node, from, m, now, out);
+      if (m.readyToLead === true && from === node.settings.preferredLeader) transferToPreferred(node, now, out);
+      return;
+    case 'CatchUpRequest':
+      return onCatchUpRequest(node, from, m, now, out);
+    case 'CatchUpReply':
+      return onCatchUpReply(node, from, m, out);
+    case 'InstallCheckpoint':
+      return onInstallCheckpoint(node, from, m, out);
+    case 'Installed':
+      node.offers.delete(from);
+      return;
+    case 'CheckpointAt':
+      return onCheckpointAt(node, m);
+    case 'CheckpointDone':
+      return onCheckpointDone(node, from, m.index, out);
+    case 'Truncate':
+      return onTruncate(node, m, out);
+    case 'CheckpointSaved':
+      return onCheckpointSaved(node, m.checkpoint, out);
+    case 'Members':
+      return onMembers(node, from, m, out);
+    case 'LeaseRequest':
+      return onLeaseRequest(node, from, m, now, out);
+    case 'LeaseGrant':
+      return onLeaseGrant(node, from, m, now, out);
+    case 'Request':
+      return onRequest(node, from, m, now, out);
+    case 'Reply':
+    case 'Redirect':
+      return; // for clients
+    default:
+      return assertNever(m);
+  }
+}
+
+// L1: to a candidate. M4: to a leader that needs the members of a new configuration as well.
+function onAnyPromise(node: Node, from: Address, m: PromiseMessage, out: Effect[]): void {
+  const l = node.leadership;
+  if (l !== null && sameBallot(l.ballot, m.ballot)) onLatePromise(node, l, from, m, out);
+  else onPromise(node, from, m, out);
+}
+
+function onTimer(node: Node, timer: TimerName, now: Micros, out: Effect[]): void {
+  switch (timer) {
+    case 'election':
+      return onElectionTimeout(node, now, out);
+    case 'candidacy':
+      return onCandidacyTimeout(node, out);
+    case 'heartbeat':
+      return onHeartbeatTimer(node, now, out);
+    case 'probe':
+      return onProbeTimer(node, now, out);
+    case 'resend':
+      return onResendTimer(node, now, out);
+    case 'catch-up':
+      return onCatchUpTimer(node, out);
+    case 'learn':
+      return onLearnTimeout(node, now, out);
+    case 'batch':
+      return onBatchTimer(node);
+    case 'checkpoint':
+      return onCheckpointTimer(node, out);
+    case 'checkpoint-idle':
+      return onCheckpointDue(node, out);
+    case 'checkpoint-bound':
+      return onCheckpointBound(node, out);
+    case 'lease':
+      return onLeaseTimer(node, now, out);
+    default:
+      return assertNever(timer);
+  }
+}
+
+// L6: what has not been answered is sent again.
+function onResendTimer(node: Node, now: Micros, out: Effect[]): void {
+  if (node.role === 'follower') return;
+  const { resendMicros } = node.settings;
+  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  if (node.role === 'candidate') return resendPrepare(node, out);
+  missingPromises(node, out);
+  resendAccepts(node, now, out);
+}

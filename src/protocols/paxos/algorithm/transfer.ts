@@ -1,0 +1,99 @@
+// Leadership transfer (H1–H3): a leader steps down and tells another node to start an election at once. That node runs Phase 1 like any candidate.
+import type { Address, Micros, NodeId } from '../../../base/units.ts';
+import { noteRound } from './acceptor.ts';
+import { sendProbes } from './ballot-election.ts';
+import { compareBallots, NO_BALLOT } from './ballot.ts';
+import { campaign } from './candidate.ts';
+import { bitOf, inForce, isQuorumOfAll, mayLead } from './configuration.ts';
+import type { Effect, TransferRefusal } from './effects.ts';
+import { phase1IsDone, sendHeartbeat } from './leader.ts';
+import { learnCommitIndex } from './learner.ts';
+import { releaseLease } from './leases.ts';
+import type { TakeOver } from './messages.ts';
+import type { Leadership, Node, Transfer } from './node.ts';
+import { isWitness } from './quorums.ts';
+import { redirect, redirectQueue } from './replies.ts';
+import { becomeFollower, resetElectionTimer } from './role.ts';
+
+/** H1: an operator asks for it. */
+export function onTransfer(node: Node, to: NodeId, now: Micros, out: Effect[]): void {
+  const why = whyNot(node, to);
+  if (why === null) begin(node, to, 'asked', now, out);
+  else out.push({ kind: 'transfer', stage: 'refused', to, why });
+}
+
+/** H3: at each heartbeat the preferred leader probes the others. Returns whether a quorum has answered since the last one. */
+export function probeIfPreferred(node: Node, now: Micros, out: Effect[]): boolean {
+  if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
+  const ready = isQuorumOfAll(node, node.reached, 'both') && now >= node.barredUntil;
+  node.reached = bitOf(node.id);
+  sendProbes(node, out);
+  return ready;
+}
+
+/** H3: only answers to those probes count. */
+export function noteReached(node: Node, from: Address): void {
+  if (node.reached !== 0) node.reached |= bitOf(from);
+}
+
+/** H3: the preferred leader has said that it is ready. */
+export function transferToPreferred(node: Node, now: Micros, out: Effect[]): void {
+  const to = node.settings.preferredLeader;
+  if (node.leadership?.transfer === null && whyNot(node, to) === null) begin(node, to, 'preferred', now, out);
+}
+
+function whyNot(node: Node, to: NodeId): TransferRefusal | null {
+  if (node.leadership === null || node.settings.election === 'basic') return 'no-leader';
+  if (to === node.id) return 'leads';
+  if (isWitness(node.settings, to)) return 'witness';
+  if (!inForce(node).every((c) => c.members.includes(to))) return 'no-member';
+  return node.leadership.change === null ? null : 'membership';
+}
+
+function begin(node: Node, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: Effect[]): void {
+  const l = node.leadership!;
+  out.push({ kind: 'transfer', stage, to });
+  sendHeartbeat(node, now, out);
+  const leasesEnd = Math.max(now, ...node.holders.values());
+  l.transfer = { to, round: l.round, goal: node.commitIndex, leasesEnd, draining: false };
+}
+
+/** H1: waits for the successor, then for the open slots, then steps down. It gives up after 2T. */
+export function progressTransfer(node: Node, l: Leadership, t: Transfer, now: Micros, out: Effect[]): void {
+  if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || whyNot(node, t.to) !== null) {
+    l.transfer = null;
+    out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: whyNot(node, t.to) ?? 'too-slow' });
+    return;
+  }
+  const ack = l.acks.get(t.to);
+  if (ack === undefined || ack.round < t.round || ack.appliedIndex < t.goal || now < t.leasesEnd) return;
+  if (l.proposals.size === 0 && phase1IsDone(node, l)) return resign(node, l, t.to, out);
+  if (t.draining) return;
+  l.transfer = { ...t, draining: true };
+  out.push({ kind: 'transfer', stage: 'draining', to: t.to });
+}
+
+// H2: it stops leading in the step in which TakeOver leaves. So its lease is over, whenever that message arrives.
+function resign(node: Node, l: Leadership, to: NodeId, out: Effect[]): void {
+  out.push({ kind: 'step-down', ballot: l.ballot, seen: NO_BALLOT, was: 'leader', why: 'transfer' });
+  out.push({ kind: 'transfer', stage: 'sent', to });
+  out.push({ kind: 'send', to, message: { type: 'TakeOver', ballot: l.ballot, commitIndex: node.commitIndex } });
+  becomeFollower(node, out);
+  node.leader = to; // where it sends its clients
+  redirectQueue(node, out);
+  for (const read of l.reads) redirect(node, read.client, read, out);
+  resetElectionTimer(node, out);
+}
+
+/** H2: the successor starts an election without pre-votes, unless it has met a higher ballot since. */
+export function onTakeOver(node: Node, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
+  const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
+  if (late || node.role !== 'follower' || !mayLead(node)) {
+    out.push({ kind: 'ignore', what: 'TakeOver', why: 'stale' });
+    return;
+  }
+  noteRound(node, m.ballot);
+  learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
+  releaseLease(node, m.ballot);
+  campaign(node, 'transfer', now, out, m.ballot);
+}

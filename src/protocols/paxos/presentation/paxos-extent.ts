@@ -1,0 +1,24 @@
+// How far the log of Multi-Paxos reaches, and whose commit index counts for the picture.
+import type { Slot } from '../../../base/units.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { lastSlotOnDisk } from '../../../core/view/stored-votes.ts';
+
+/** Whose commit index the picture marks: the leader's, or else the highest of a node that is up. */
+export function referenceNode(world: World): SimNode | null {
+  let best: SimNode | null = null;
+  for (const n of world.nodes) if (n.status !== 'crashed' && (best === null || outranks(n, best))) best = n;
+  return best;
+}
+
+function outranks(a: SimNode, b: SimNode): boolean {
+  const leads = (n: SimNode): number => (n.node.role === 'leader' ? n.node.ballot.round * 100 + n.node.ballot.node : 0);
+  return leads(a) !== leads(b) ? leads(a) > leads(b) : a.node.commitIndex > b.node.commitIndex;
+}
+
+/** The highest slot that anyone has heard of. */
+export function lastHeard(world: World): Slot {
+  return Math.max(0, ...world.nodes.map((n) => (n.status === 'crashed' ? lastSlotOnDisk(n) : heardOf(n))));
+}
+
+export const heardOf = (n: SimNode): Slot => Math.max(n.node.log.last(), n.node.behind?.upTo ?? 0, n.node.leadership?.chosenUpTo ?? 0);

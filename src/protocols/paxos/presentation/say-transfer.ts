@@ -1,0 +1,35 @@
+// A leadership transfer, in words (H1–H3).
+import { nameOf } from '../../../base/units.ts';
+import type { TransferRefusal } from '../algorithm/effects.ts';
+import type { Notes } from './say-acceptor.ts';
+import type { Wording } from '../../../core/narration/wording.ts';
+
+const whyNot = (to: string): Readonly<Record<TransferRefusal, string>> => ({
+  'no-leader': 'no node stays leader',
+  leads: `${to} leads already`,
+  'no-member': `${to} is not a member, or is about to be removed`,
+  witness: `${to} is a witness, and has no state`,
+  membership: 'a change of members is under way',
+  'too-slow': `${to} has not caught up in time, or slots are still open`,
+});
+
+export const sayTransfer = (notes: Notes<'transfer'>): Wording[] =>
+  notes.map((n) => {
+    const to = nameOf(n.to);
+    const why = n.why === undefined ? '' : whyNot(to)[n.why];
+    const does = {
+      asked: `is asked to transfer the leadership to ${to}. It first checks that ${to} answers and has caught up`,
+      preferred: `starts to transfer the leadership to ${to}, the preferred leader`,
+      refused: `does not transfer the leadership to ${to}: ${why}`,
+      draining: `proposes no new commands: ${to} will take over when the open slots are chosen`,
+      sent: `tells ${to} to take over`,
+      'given-up': `gives up the transfer to ${to} and stays leader: ${why}`,
+    }[n.stage];
+    return {
+      weight: 73,
+      text: (s) => `${s.start} ${does}.`,
+      rules: [n.stage === 'sent' ? 'H2' : n.stage === 'preferred' ? 'H3' : 'H1'],
+      topics: ['election'],
+      interest: n.stage === 'sent' ? 'landmark' : 'notable',
+    };
+  });

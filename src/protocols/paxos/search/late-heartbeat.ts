@@ -1,0 +1,43 @@
+// Trouble in several steps, which random trouble alone does not come to: a heartbeat of a former leader arrives after another node has come to lead.
+import type { Flight as FlightOf } from '../../../core/sim/events.ts';
+import type { Input } from '../../../core/sim/inputs.ts';
+import type { AnyProtocol } from '../../../core/sim/protocol.ts';
+import type { SimNode as NodeOf } from '../../../core/sim/sim-node.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+
+type SimNode = NodeOf<AnyProtocol>;
+type Flight = FlightOf<AnyProtocol>;
+
+/** What is done after each event, until it ends. */
+export type Story = Generator<readonly Input[], void>;
+
+/** Events that a story waits for one thing. */
+const PATIENCE = 400;
+
+// One node hears a leader, not its election: its promise is an old one, its lease a new one. Then a heartbeat of the leader before comes, which tries
+// to lead again.
+export function* lateHeartbeat(world: AnyWorld): Story {
+  const until = function* (holds: () => boolean): Generator<readonly Input[], boolean> {
+    for (let i = 0; i < PATIENCE && !holds(); i++) yield [];
+    return holds();
+  };
+  const leads = (n: SimNode): boolean => n.status === 'up' && n.node.leadership !== null;
+  const first = world.nodes.find(leads);
+  const others = world.nodes.filter((n) => n !== first && n.status === 'up');
+  if (first === undefined || others.length < 2) return;
+  const [second, third] = others as [SimNode, SimNode];
+  const all = world.nodes.map((n) => n.id);
+  const alone = (n: SimNode): Input => ({ kind: 'partition', groups: [[n.id], all.filter((id) => id !== n.id)] });
+  const heartbeat = (): Flight | undefined =>
+    world.flights().find((f) => f.message.type === 'Heartbeat' && f.from === first.id && f.to === third.id && f.fate === 'arrive');
+  if (!(yield* until(() => heartbeat() !== undefined))) return;
+  const late = heartbeat()!.id;
+  yield [{ kind: 'hold', flight: late }, { kind: 'crash', node: first.id }, { kind: 'restart', node: first.id }, alone(third)];
+  const over = world.now + 2 * world.config.leaseMicros;
+  if (!(yield* until(() => world.now > over))) return;
+  yield [{ kind: 'campaign', node: second.id }];
+  if (!(yield* until(() => leads(second)))) return;
+  yield [alone(first)];
+  if (!(yield* until(() => third.node.leader === second.id))) return;
+  yield [{ kind: 'deliver', flight: late }, alone(second), { kind: 'campaign', node: first.id }];
+}

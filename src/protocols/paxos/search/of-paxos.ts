@@ -1,0 +1,46 @@
+// What the explorer knows of Multi-Paxos (`explorable.ts`).
+import type { Ballot } from '../algorithm/ballot.ts';
+import type { Message } from '../algorithm/messages.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { Bounds } from '../../../core/search/bounds.ts';
+import type { Explorable } from '../../../core/search/explorable.ts';
+
+export const OF_PAXOS: Explorable<MultiPaxos> = {
+  acksMatter,
+  ackFields: ['acks'],
+  isSpent,
+  keepsAlive: (m) => m.type === 'Heartbeat' || m.type === 'HeartbeatAck',
+};
+
+/** The ballot that the message answers in; null: it is no such answer. */
+function answered(m: Message): Ballot | null {
+  if (m.type === 'Promise' || m.type === 'Accepted' || m.type === 'HeartbeatAck') return m.ballot;
+  return m.type === 'Reject' ? m.refused : null;
+}
+
+/**
+ * Whether an answer that changes nothing at the node now never will. The node must not come to use the ballot again, not even after a crash: each
+ * of its ballots is above every round that it has met, or, when it has crashed, that is on its disk (D1, E1). In the ballot that it uses, a promise or a vote counts once (L1, L5, R1).
+ */
+function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
+  const ballot = answered(m);
+  if (ballot === null || n.status !== 'up') return false;
+  if (n.node.ballot.round === ballot.round && n.node.ballot.node === ballot.node) return !acksMatter || m.type !== 'HeartbeatAck';
+  if (!mayCrash) return n.node.roundSeen >= ballot.round;
+  return n.disk.durable === n.disk.rows.length && n.node.promised.round >= ballot.round;
+}
+
+/**
+ * Whether anything can still depend on who has acknowledged a heartbeat: a lease, a read around the log, a change of members (Q2, Q3, M5, M6), or a
+ * timer. The explorer begins none of the first three.
+ */
+function acksMatter({ header, sessions, nodes }: World, bounds: Bounds): boolean {
+  const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;
+  if (bounds.timers > 0 || leaseMicros > 0 || followerLeaseMicros > 0 || checkpointPolicy === 'coordinated') return true;
+  if (sessions.some((s) => s.operation !== null && s.mode !== 'log')) return true;
+  return nodes.some(
+    ({ node }) => node.configurations.length > 1 || node.configurations[0]!.slot > 0 || (node.leadership?.change ?? null) !== null,
+  );
+}

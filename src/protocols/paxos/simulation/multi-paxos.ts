@@ -1,0 +1,84 @@
+// Multi-Paxos as the simulator runs it (`protocol.ts`). Its rules are in `paxos/`.
+import { mix, type Digest } from '../../../base/digest.ts';
+import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
+import { newestConfiguration, type Configuration } from '../algorithm/configuration.ts';
+import type { Effect, NodeInput, Note, TimerName } from '../algorithm/effects.ts';
+import type { Message } from '../algorithm/messages.ts';
+import { cloneNode, type Node } from '../algorithm/node.ts';
+import type { DiskRecord } from '../algorithm/records.ts';
+import { recoverNode } from '../algorithm/recovery.ts';
+import type { Settings } from '../algorithm/settings.ts';
+import { step } from '../algorithm/step.ts';
+import type { Protocol } from '../../../core/sim/protocol.ts';
+import { messageBytes, recordBytes } from '../../../core/sim/sizes.ts';
+
+/** Its types. */
+export interface MultiPaxos {
+  readonly node: Node;
+  readonly message: Message;
+  readonly note: Note;
+  readonly record: DiskRecord;
+  readonly timer: TimerName;
+}
+
+/** A class, so that a world can be kept as text: functions cannot. */
+export class MultiPaxosRules implements Protocol<MultiPaxos> {
+  readonly name = 'multi-paxos';
+
+  recover(id: NodeId, settings: Settings, records: Iterable<DiskRecord>, damage: string | null): Node {
+    return recoverNode(id, settings, records, damage);
+  }
+
+  step(node: Node, input: NodeInput, now: Micros): readonly Effect[] {
+    return step(node, input, now);
+  }
+
+  clone(node: Node): Node {
+    return cloneNode(node);
+  }
+
+  reign(node: Node): number {
+    return node.role === 'leader' ? node.ballot.round : 0;
+  }
+
+  membersBy(node: Node): Configuration {
+    return newestConfiguration(node);
+  }
+
+  // A change here changes every golden digest.
+  mixNode(d: Digest, node: Node): void {
+    mix(d, node.promised.round * 128 + node.promised.node);
+    mix(d, node.log.last() * 65_536 + node.commitIndex);
+    mix(d, node.machine.digest());
+  }
+
+  messageBytes(message: Message): number {
+    return messageBytes(message);
+  }
+
+  recordBytes(record: DiskRecord): number {
+    return recordBytes(record);
+  }
+
+  isOwnCheckpoint(message: Message): boolean {
+    return message.type === 'CheckpointSaved';
+  }
+
+  checkpointIn(record: DiskRecord): Slot {
+    return record.type === 'checkpoint' ? record.checkpoint.index : 0;
+  }
+
+  // Votes and learned entries up to the index, older promises and checkpoints: the new one carries the promise.
+  isCovered(record: DiskRecord, index: Slot): boolean {
+    return record.type === 'vote' || record.type === 'learned' ? record.slot <= index : record.type !== 'identity';
+  }
+
+  sessionsIn(record: DiskRecord): readonly SessionId[] {
+    if (record.type === 'checkpoint') return record.checkpoint.state.sessions.map(([session]) => session);
+    return (record.type === 'vote' || record.type === 'learned') && record.entry.type === 'commands'
+      ? record.entry.commands.map((c) => c.session)
+      : [];
+  }
+}
+
+export const MULTI_PAXOS = new MultiPaxosRules();

@@ -1,0 +1,32 @@
+// A node of Multi-Paxos, read from outside (`reader.ts`).
+import { sameBallot } from '../algorithm/ballot.ts';
+import { governing, isMember } from '../algorithm/configuration.ts';
+import { leaseUntil } from '../algorithm/leases.ts';
+import type { Node } from '../algorithm/node.ts';
+import type { MultiPaxos } from './multi-paxos.ts';
+import type { Membership, Reader } from '../../../core/sim/reader.ts';
+
+/** What the node is, by its own account (M5, A4). */
+export function membershipOf(node: Node): Membership {
+  if (isMember(node)) return 'member';
+  return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
+}
+
+export const PAXOS_READER: Reader<MultiPaxos> = {
+  ballot: (node) => (node.role === 'follower' ? node.promised : node.ballot),
+  promised: (node) => node.promised,
+  vote: (node, slot) => node.log.vote(slot),
+  chosen: (node, slot) => node.log.chosen(slot),
+  voteIn: (record) => (record.type === 'vote' ? record : null),
+  open: (node) => node.leadership?.proposals.size ?? 0,
+  queued: (node) => node.queue.length,
+  members: (node) => governing(node, node.commitIndex + 1).members,
+  membership: membershipOf,
+  checkpoint: (node) => node.checkpoint,
+  // Q3, Q4.
+  leaseUntil(node, now) {
+    if (node.leadership !== null) return leaseUntil(node, node.leadership, now);
+    return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;
+  },
+  common: (record) => record,
+};

@@ -1,0 +1,204 @@
+// Elections (RE1–RE9): who starts one and when, who gets a vote, and how a server comes to lead or gives up.
+import type { Address, Micros } from '../../../base/units.ts';
+import { bitOf } from '../../paxos/algorithm/configuration.ts';
+import { NOOP } from '../../common/entry.ts';
+import { countVotes, isVoter, votersOf } from './configuration.ts';
+import type { RaftEffect } from './effects.ts';
+import { appendOwn } from './leader.ts';
+import { longer } from './leases.ts';
+import type { RequestVote, Vote } from './messages.ts';
+import { redirect } from './replies.ts';
+import { isSettled, makeFollower, mayCampaign, othersOf, type Server } from './server.ts';
+
+type Why = NonNullable<Server['candidacy']>['why'];
+
+/** RE1: drawn from [T, 2T). */
+export function resetElectionTimer(s: Server, out: RaftEffect[]): void {
+  const T = s.settings.electionTimeoutMicros;
+  if (s.role !== 'leader' && mayCampaign(s)) out.push({ kind: 'timer', timer: 'election', min: T, max: 2 * T - 1 });
+}
+
+/** RE1, RE6: nothing heard of a leader for a time-out, or no majority in time. */
+export function startElection(s: Server, pre: boolean, why: Why, now: Micros, out: RaftEffect[]): void {
+  resetElectionTimer(s, out);
+  if (s.role === 'leader' || !mayCampaign(s) || (isLeased(s, now) && why !== 'transfer')) return;
+  s.leader = 0;
+  const term = s.term + 1;
+  s.candidacy = { term, pre, why, votes: 0 };
+  out.push({ kind: 'start-election', term, pre, why });
+  const { resendMicros } = s.settings;
+  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  if (pre) {
+    s.role = 'follower';
+    askForVotes(s, out);
+    countVote(s, s.id, now, out);
+    return;
+  }
+  s.role = 'candidate';
+  s.term = term;
+  s.votedFor = s.id;
+  // RP1: its own vote counts, and the others are asked, when term and vote are safe.
+  const mine = { type: 'Vote', term, election: term, pre: false, granted: true } as const;
+  const asked = othersOf(s).map((to) => ({ to, message: requestOf(s) }));
+  out.push({ kind: 'write', record: termRecord(s), then: [{ to: s.id, message: mine }, ...asked] });
+}
+
+const termRecord = (s: Server) => ({ type: 'term', term: s.term, votedFor: s.votedFor }) as const;
+
+const requestOf = (s: Server): RequestVote => {
+  const { term, pre, why } = s.candidacy!;
+  return {
+    type: 'RequestVote',
+    term,
+    pre,
+    lastIndex: s.log.last(),
+    lastTerm: s.log.lastTerm(),
+    ...(why !== 'timeout' && { forced: why }),
+  };
+};
+
+/** RE2: asks those again that have not voted for it. */
+export function askForVotes(s: Server, out: RaftEffect[]): void {
+  for (const to of othersOf(s)) if ((s.candidacy!.votes & bitOf(to)) === 0) out.push({ kind: 'send', to, message: requestOf(s) });
+}
+
+/** RE3, RE4, RE6–RE8. */
+export function onRequestVote(s: Server, from: Address, m: RequestVote, now: Micros, out: RaftEffect[]): void {
+  const { term, pre } = m;
+  // RE9, RT2: a forced election is meant to replace a live leader. Only in a transfer is the lease given up.
+  const uninvited = m.forced === undefined;
+  // RM8: a later leader may have made it a member.
+  const outsider = !isVoter(s.log.configuration(), from) && m.lastTerm <= s.term;
+  if (uninvited && outsider && hasLeader(s, now)) return refuseOutsider(s, from, m, out);
+  const hears = uninvited ? hearsLeader(s, pre, now) : m.forced === 'asked' && isLeased(s, now);
+  if (!hears && !pre && term > s.term) adoptTerm(s, term, out);
+  const why = hears && term >= s.term ? 'hears-leader' : refusal(s, from, m);
+  const granted = why === 'granted';
+  out.push({ kind: 'ballot', term, pre, candidate: from, granted, why });
+  const answer = (): Vote => ({ type: 'Vote', term: s.term, election: term, pre, granted });
+  if (!granted || pre) {
+    out.push({ kind: 'send', to: from, message: answer() });
+    return;
+  }
+  s.votedFor = from;
+  resetElectionTimer(s, out);
+  out.push({ kind: 'write', record: termRecord(s), then: [{ to: from, message: answer() }] });
+}
+
+// RM8: its term is not taken over. The leader tells it that it is removed, so that it stops asking.
+function refuseOutsider(s: Server, from: Address, { term, pre }: RequestVote, out: RaftEffect[]): void {
+  const knows = s.leadership !== null && isSettled(s, s.leadership);
+  const removed = { index: s.commitIndex, members: s.log.configuration().members };
+  out.push({ kind: 'ballot', term, pre, candidate: from, granted: false, why: 'not-member' });
+  out.push({
+    kind: 'send',
+    to: from,
+    message: { type: 'Vote', term: s.term, election: term, pre, granted: false, ...(knows && { removed }) },
+  });
+}
+
+// RM8: it believes the leader, unless its own log has a later configuration.
+function onRemoved(s: Server, { index, members }: NonNullable<Vote['removed']>, out: RaftEffect[]): void {
+  if (s.candidacy === null || s.log.configuration().index > index) return;
+  s.removedAt = index;
+  out.push({ kind: 'change', stage: 'removed', members });
+  becomeFollower(s, out);
+}
+
+function refusal(s: Server, from: Address, m: RequestVote): Extract<RaftEffect, { kind: 'ballot' }>['why'] {
+  if (m.term < s.term) return 'old-term';
+  if (m.term === s.term && s.votedFor !== 0 && s.votedFor !== from && !s.settings.broken.has('vote-twice')) return 'voted';
+  const behind = m.lastTerm < s.log.lastTerm() || (m.lastTerm === s.log.lastTerm() && m.lastIndex < s.log.last());
+  return behind && !s.settings.broken.has('any-log') ? 'log-behind' : 'granted';
+}
+
+// RR2: a lease that it granted by answering its leader, or one that it has forgotten.
+const isLeased = (s: Server, now: Micros): boolean =>
+  s.settings.leaseMicros > 0 && (now < s.barredUntil || (s.heardAt !== null && now - s.heardAt < longer(s, s.settings.leaseMicros)));
+
+// RE6: asked beforehand, whoever hears a leader says no. RE8: with the quorum check also when it is asked for its vote.
+function hearsLeader(s: Server, pre: boolean, now: Micros): boolean {
+  return isLeased(s, now) || ((pre || s.settings.checkQuorum) && hasLeader(s, now));
+}
+
+function hasLeader(s: Server, now: Micros): boolean {
+  return s.role === 'leader' || (s.heardAt !== null && now - s.heardAt < s.settings.electionTimeoutMicros);
+}
+
+export function onVote(s: Server, from: Address, m: Vote, now: Micros, out: RaftEffect[]): void {
+  if (m.removed !== undefined) onRemoved(s, m.removed, out);
+  if (m.term > s.term) return adoptTerm(s, m.term, out);
+  const c = s.candidacy;
+  if (c === null || c.pre !== m.pre || c.term !== m.election) out.push({ kind: 'ignore', what: 'Vote', why: 'stale' });
+  else if (m.granted) countVote(s, from, now, out);
+}
+
+// RE5: a majority makes it leader; RE6: or lets it begin the election.
+function countVote(s: Server, by: Address, now: Micros, out: RaftEffect[]): void {
+  const c = s.candidacy!;
+  c.votes |= bitOf(by);
+  const { count, needed } = countVotes(s.log.configuration(), c.votes);
+  out.push({ kind: 'voted', term: c.term, pre: c.pre, by, count, needed });
+  if (count < needed) return;
+  if (c.pre) startElection(s, false, c.why, now, out);
+  else lead(s, c.votes, now, out);
+}
+
+// RE5, RC2: the others' logs are taken to be like its own until they say otherwise; an entry of its own term comes first.
+function lead(s: Server, votes: number, now: Micros, out: RaftEffect[]): void {
+  // With RC2 off, the last entry that it has stands in for the no-op.
+  const next = s.log.last() + (s.settings.broken.has('commit-earlier-terms') && s.log.last() > s.log.floor ? 0 : 1);
+  const followers = new Map(othersOf(s).map((m) => [m, makeFollower(next, now)]));
+  s.role = 'leader';
+  s.leader = s.id;
+  s.candidacy = null;
+  s.leadership = {
+    first: next,
+    synced: 0,
+    followers,
+    queue: [],
+    inFlight: new Map(),
+    round: 0,
+    reads: [],
+    change: null,
+    transfer: null,
+    leaseGivenUp: false,
+    preferAfter: now + s.settings.electionTimeoutMicros,
+  };
+  const { heartbeatMicros, resendMicros } = s.settings;
+  out.push({ kind: 'lead', term: s.term, quorum: votersOf(s.log.configuration()).filter((m) => (votes & bitOf(m)) !== 0) });
+  out.push({ kind: 'cancel', timer: 'election' });
+  out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
+  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  if (next > s.log.last()) appendOwn(s, NOOP, 'first', out);
+  else out.push({ kind: 'write', record: null, then: [{ to: s.id, message: { type: 'Appended', term: s.term, index: next } }] });
+}
+
+/** RE3: a higher term: whatever it was, it is a follower now, and has not voted. */
+export function adoptTerm(s: Server, term: number, out: RaftEffect[]): void {
+  if (s.role === 'leader') resign(s, 'higher-term', out);
+  else becomeFollower(s, out);
+  s.term = term;
+  s.votedFor = 0;
+  out.push({ kind: 'write', record: termRecord(s), then: [] });
+}
+
+/** RE3, RE7: requests that are not in its log go elsewhere; those that are may be committed by another leader, or not. */
+export function resign(s: Server, why: Extract<RaftEffect, { kind: 'resign' }>['why'], out: RaftEffect[]): void {
+  const { queue, reads, change } = s.leadership!;
+  if (change !== null) out.push({ kind: 'change', stage: 'aborted', members: change.members });
+  out.push({ kind: 'resign', term: s.term, why });
+  becomeFollower(s, out);
+  for (const q of queue) s.waiting.delete(q.session);
+  for (const q of [...queue, ...reads]) redirect(s, q.client, q, out);
+  resetElectionTimer(s, out);
+}
+
+/** It is no candidate any more, and no leader. */
+export function becomeFollower(s: Server, out: RaftEffect[]): void {
+  s.role = 'follower';
+  s.leader = 0;
+  s.candidacy = null;
+  s.leadership = null;
+  for (const timer of ['heartbeat', 'resend'] as const) out.push({ kind: 'cancel', timer });
+}

@@ -1,0 +1,147 @@
+// The leader's part: entries appended and sent, logs brought in line with its own, and what a majority holds committed (RL1, RL2, RL4, RC1, RC2).
+import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+import type { Command, Entry } from '../../common/entry.ts';
+import type { RaftEffect } from './effects.ts';
+import type { AppendEntries, AppendReply, Appended } from './messages.ts';
+import { reachedByMajority, type Follower, type Leadership, type Server } from './server.ts';
+
+/** Entries in one message at most. */
+export const MAX_ENTRIES = 64;
+/** RS2: intervals of sending again for which a snapshot is taken to be on its way. */
+const SNAPSHOT_TICKS = 10;
+
+/** RL1: at the end of its own log, where nothing is ever changed. The write and the messages to others go on at the same time. */
+export function appendOwn(s: Server, entry: Entry, why: 'new' | 'first', out: RaftEffect[]): void {
+  const { term } = s;
+  const index = s.log.append({ term, entry });
+  out.push({ kind: 'append', index, term, entry, why, removed: 0 });
+  const record = { type: 'append', index, term, entry } as const;
+  out.push({ kind: 'write', record, then: [{ to: s.id, message: { type: 'Appended', term, index } }] });
+}
+
+/** RL1: requests that wait become entries while there is room in the window. RT1: not during a transfer. */
+export function appendQueued(s: Server, l: Leadership, out: RaftEffect[]): void {
+  const { window, batchSize } = s.settings;
+  while (l.queue.length > 0 && l.transfer === null && s.log.last() < s.commitIndex + window) {
+    const batch = l.queue.splice(0, batchSize);
+    for (const q of batch) l.inFlight.set(q.session, q.sequence);
+    const commands = batch.map(({ session, sequence, operation }): Command => ({ session, sequence, operation }));
+    appendOwn(s, { type: 'commands', commands }, 'new', out);
+  }
+}
+
+/** RL1: to each what it has not been sent. */
+export function sendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  for (const [to, f] of l.followers)
+    while (f.next <= s.log.last() && !f.installing && !f.held) {
+      if (f.next <= s.log.floor) sendSnapshot(s, l, to, f, now, out);
+      else {
+        const entries = s.log.from(f.next, MAX_ENTRIES);
+        out.push({ kind: 'send', to, message: messageOf(s, l, f.next - 1, entries, now) });
+        f.next += entries.length;
+        f.sentAt = now;
+        f.held = f.silent;
+      }
+    }
+}
+
+const messageOf = (s: Server, l: Leadership, prevIndex: Slot, entries: AppendEntries['entries'], sentAt: Micros): AppendEntries => {
+  const prevTerm = s.log.termAt(prevIndex)!;
+  return { type: 'AppendEntries', term: s.term, round: l.round, sentAt, prevIndex, prevTerm, entries, commitIndex: s.commitIndex };
+};
+
+// RS2: the next entry is gone here.
+function sendSnapshot(s: Server, l: Leadership, to: NodeId, f: Follower, now: Micros, out: RaftEffect[]): void {
+  const snapshot = s.snapshot!;
+  out.push({ kind: 'offer', to, index: snapshot.index, bytes: snapshot.bytes });
+  out.push({ kind: 'send', to, message: { type: 'InstallSnapshot', term: s.term, round: l.round, sentAt: now, snapshot } });
+  f.next = snapshot.index + 1;
+  f.installing = true;
+  f.sentAt = now;
+}
+
+/** RE1, RR1: says that it leads, and asks who still follows. It names the last entry that the other is known to have, so that nothing is refused. */
+export function sendHeartbeats(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  const { heartbeatMicros } = s.settings;
+  l.round++;
+  for (const [to, f] of l.followers)
+    out.push({ kind: 'send', to, message: messageOf(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
+  out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
+}
+
+/** RM8: the last message to a server that is removed: what it has not confirmed, and how far the log is committed. */
+export function sendLastEntries(s: Server, l: Leadership, to: NodeId, now: Micros, out: RaftEffect[]): void {
+  const prevIndex = Math.max(l.followers.get(to)!.match, s.log.floor);
+  out.push({ kind: 'send', to, message: messageOf(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES), now) });
+}
+
+/** RL2: what has not been confirmed for a while is sent again. */
+export function resendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  const { resendMicros } = s.settings;
+  for (const [to, f] of l.followers) {
+    const patience = f.installing ? SNAPSHOT_TICKS * resendMicros : resendMicros;
+    if (f.match >= s.log.last() || now - f.sentAt < patience) continue;
+    out.push({ kind: 'resend', to, from: f.from });
+    f.next = f.from;
+    f.repaired = false;
+    f.installing = false;
+    f.silent = true;
+    f.held = false;
+  }
+}
+
+/** RC1: its own log is synced up to there. */
+export function onAppended(s: Server, m: Appended, out: RaftEffect[]): void {
+  const l = s.leadership;
+  if (l === null || m.term !== s.term) out.push({ kind: 'ignore', what: 'Appended', why: 'not-leading' });
+  else l.synced = Math.max(l.synced, m.index);
+}
+
+export function onAppendReply(s: Server, from: Address, m: AppendReply, now: Micros, out: RaftEffect[]): void {
+  const l = s.leadership;
+  const f = l?.followers.get(from);
+  if (f === undefined || m.term < s.term) {
+    out.push({ kind: 'ignore', what: 'AppendReply', why: 'stale' });
+    return;
+  }
+  f.heardAt = now;
+  f.silent = f.held = false;
+  f.round = Math.max(f.round, m.round);
+  f.ackedAt = Math.max(f.ackedAt, m.sentAt);
+  if (m.refused !== null) return backUp(s, from, f, m.refused, out);
+  if (m.match <= f.match) return;
+  f.match = m.match;
+  f.from = m.match + 1;
+  f.next = Math.max(f.next, f.from);
+  f.repaired = false;
+  f.installing = false;
+}
+
+// RL4: back over all entries of terms in which the two logs cannot agree. A refusal may also come of messages that overtook one another.
+function backUp(
+  s: Server,
+  to: NodeId,
+  f: Follower,
+  { prevIndex, hint, hintTerm }: NonNullable<AppendReply['refused']>,
+  out: RaftEffect[],
+): void {
+  const last = s.log.lastUpToTerm(hintTerm, hint);
+  // RS2: the logs may differ at the last entry of its snapshot, too. Then only the snapshot helps.
+  const agreed = last === s.log.floor && s.log.floorTerm > hintTerm ? last - 1 : last;
+  const next = Math.max(agreed, f.match) + 1;
+  if (prevIndex <= f.match || f.installing || next > prevIndex || (f.repaired && next >= f.from)) {
+    out.push({ kind: 'ignore', what: 'AppendReply', why: 'stale' });
+    return;
+  }
+  out.push({ kind: 'back-up', to, next });
+  f.next = f.from = next;
+  f.repaired = true;
+}
+
+/** RC1, RC2: what a majority has synced is committed, if it is of this term; and with it all that comes before. */
+export function commitReplicated(s: Server, l: Leadership, out: RaftEffect[]): void {
+  const index = reachedByMajority(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
+  if (index <= s.commitIndex || (s.log.termAt(index) !== s.term && !s.settings.broken.has('commit-earlier-terms'))) return;
+  s.commitIndex = index;
+  out.push({ kind: 'commit', index, how: 'majority' });
+}

@@ -1,0 +1,169 @@
+// How logs become the leader's, and when what stands in them is committed; figure 8 of the paper among it.
+import { describe, expect, it } from 'vitest';
+import { NOOP } from '../../common/entry.ts';
+import type { AppendEntries, RaftMessage } from './messages.ts';
+import type { Server } from './server.ts';
+import { append, Cluster, elect, fire, has, logOf, notes, put, recordsOf, say, sends, termsIn, up, waits, writes } from './testing.ts';
+
+const request = (value: string, sequence = 1, session = 101_000): RaftMessage => ({
+  type: 'Request',
+  session,
+  sequence,
+  operation: { op: 'put', key: 'x', value },
+  mode: 'log',
+});
+
+/** Messages between the leader and one follower with a quick disk, until there is nothing more to say; returns how many were refused. */
+function reconcile(leader: Server, follower: Server, first: readonly AppendEntries[]): number {
+  let refused = 0;
+  for (let messages = first; messages.length > 0;) {
+    const out = messages.flatMap((m) => say(follower, leader.id, m));
+    const answers = [...sends(out, 'AppendReply'), ...waits(out, 'AppendReply')].map((o) => o.message);
+    refused += answers.filter((a) => a.refused !== null).length;
+    messages = answers
+      .flatMap((a) => sends(say(leader, follower.id, a), 'AppendEntries'))
+      .filter((o) => o.to === follower.id)
+      .map((o) => o.message);
+  }
+  return refused;
+}
+
+describe('the leader', () => {
+  it('[RL1] puts commands at the end of its log, writes and sends them at once, and keeps to its window', () => {
+    const s = up(1, { window: 2 });
+    const first = elect(s);
+    expect(sends(first, 'AppendEntries')[0]!.message.entries).toEqual([{ term: 1, entry: NOOP }]);
+    const out = say(s, 101, request('a'));
+    expect(writes(out)).toEqual([{ type: 'append', index: 2, term: 1, entry: put('a') }]);
+    expect(sends(out, 'AppendEntries').map((o) => [o.to, o.message.prevIndex, o.message.entries.length])).toEqual([
+      [2, 1, 1],
+      [3, 1, 1],
+    ]);
+    expect(notes(say(s, 102, request('b', 1, 102_000)), 'queue')).toHaveLength(1);
+    expect(s.log.last()).toBe(2);
+    say(s, 2, has(s, 1));
+    say(s, 1, { type: 'Appended', term: 1, index: 1 });
+    expect([s.commitIndex, s.log.last()]).toEqual([1, 3]);
+  });
+
+  it('[RL2] sends again what is not confirmed', () => {
+    const s = up(1);
+    elect(s);
+    say(s, 2, has(s, 1));
+    expect(sends(fire(s, 'resend', 10_000), 'AppendEntries')).toEqual([]);
+    expect(sends(fire(s, 'resend', 70_000), 'AppendEntries').map((o) => [o.to, o.message.entries.length])).toEqual([[3, 1]]);
+  });
+
+  it('[RC1] takes for committed what a majority has on disk, its own disk or not', () => {
+    const s = up(1);
+    elect(s);
+    say(s, 2, has(s, 1));
+    expect(s.commitIndex).toBe(0);
+    say(s, 3, has(s, 1));
+    expect(s.commitIndex).toBe(1);
+  });
+});
+
+describe('a follower', () => {
+  it('[RL3] takes entries only behind the one that it has as well; what differs gives way, what is there stays', () => {
+    const s = up(2, {}, recordsOf(2, 2, 1, 1, 2, 2));
+    const refused = say(s, 1, append(3, 5, 2, [{ term: 3, entry: NOOP }]));
+    expect(sends(refused, 'AppendReply')[0]!.message.refused).toEqual({ prevIndex: 5, hint: 4, hintTerm: 2 });
+    // An old message, repeated: nothing behind it is lost.
+    say(s, 1, append(3, 0, 0, logOf(1)));
+    expect(termsIn(s)).toEqual([1, 1, 2, 2]);
+    const out = say(s, 1, append(3, 2, 1, [{ term: 3, entry: NOOP }]));
+    expect(notes(out, 'append')[0]).toMatchObject({ index: 3, removed: 2 });
+    expect(termsIn(s)).toEqual([1, 1, 3]);
+  });
+
+  it('[RP1] says that it has entries when they are synced', () => {
+    const out = say(up(2), 1, append(1, 0, 0, logOf(1)));
+    expect(sends(out, 'AppendReply')).toEqual([]);
+    expect(waits(out, 'AppendReply')[0]!.message.match).toBe(1);
+  });
+
+  it('[RC3] applies what it is told is committed, as far as its log is the leader’s', () => {
+    const s = up(2, {}, recordsOf(2, 1, 1, 1, 1));
+    expect(notes(say(s, 1, append(2, 2, 1, [], 9)), 'apply').map((n) => n.slot)).toEqual([1, 2]);
+  });
+});
+
+describe('[RL4] figure 7: the logs that a new leader may meet', () => {
+  const LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
+  const FOLLOWERS: readonly (readonly [string, readonly number[], number])[] = [
+    ['a', [1, 1, 1, 4, 4, 5, 5, 6, 6], 1],
+    ['b', [1, 1, 1, 4], 1],
+    ['c', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], 0],
+    ['d', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], 0],
+    ['e', [1, 1, 1, 4, 4, 4, 4], 1],
+    ['f', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], 1],
+  ];
+  it.each(FOLLOWERS)('(%s) becomes the leader’s log, after few refusals', (_, terms, refusals) => {
+    const leader = up(1, {}, recordsOf(1, 7, ...LEADER));
+    const first = elect(leader);
+    const follower = up(2, {}, recordsOf(2, 7, ...terms));
+    const toIt = sends(first, 'AppendEntries').filter((o) => o.to === 2);
+    expect(
+      reconcile(
+        leader,
+        follower,
+        toIt.map((o) => o.message),
+      ),
+    ).toBe(refusals);
+    expect(termsIn(follower)).toEqual([...LEADER, 8]);
+    expect(follower.log.from(1, 99)).toEqual(leader.log.from(1, 99));
+  });
+});
+
+describe('[RC2] figure 8: an entry of an earlier term on a majority of servers', () => {
+  const members = [1, 2, 3, 4, 5];
+  const ask: RaftMessage = { type: 'RequestVote', term: 5, pre: false, lastIndex: 2, lastTerm: 3 };
+  /** S1 leads in term 4 with an entry of term 2, which S2 has, and S3 takes now. */
+  const begin = (broken: readonly 'commit-earlier-terms'[] = []): { s1: Server; s2: Server; s3: Server } => {
+    const s1 = up(1, { members, broken }, recordsOf(1, 3, 1, 2));
+    elect(s1, [2, 3]);
+    const s2 = up(2, { members }, recordsOf(2, 4, 1, 2));
+    const s3 = up(3, { members }, recordsOf(3, 4, 1));
+    say(s3, 1, append(4, 1, 1, logOf(1, 2).slice(1)));
+    say(s1, 1, { type: 'Appended', term: 4, index: 3 });
+    for (const by of [2, 3]) say(s1, by, has(s1, 2));
+    return { s1, s2, s3 };
+  };
+
+  it('(c, d) is not committed: S5 can still be elected, and take its place', () => {
+    const { s1, s2, s3 } = begin();
+    expect([s1.term, s1.commitIndex]).toEqual([4, 0]);
+    for (const s of [s2, s3]) expect(notes(say(s, 5, ask), 'ballot')[0]!.granted).toBe(true);
+    say(s3, 5, append(5, 1, 1, [{ term: 3, entry: NOOP }]));
+    expect(termsIn(s3)).toEqual([1, 3]);
+  });
+
+  it('(e) is committed with the first entry of the leader’s own term: S5 cannot be elected any more', () => {
+    const { s1, s2, s3 } = begin();
+    for (const s of [s2, s3]) {
+      say(s, 1, append(4, 2, 2, [{ term: 4, entry: NOOP }]));
+      say(s1, s.id, has(s1, 3));
+      expect(notes(say(s, 5, ask), 'ballot')[0]!.why).toBe('log-behind');
+    }
+    expect(s1.commitIndex).toBe(3);
+  });
+
+  it('would be lost after it was applied, were the rule off', () => expect(begin(['commit-earlier-terms']).s1.commitIndex).toBe(2));
+});
+
+it('[RS2] a follower whose log differs at the last index of the leader’s snapshot gets the snapshot', () => {
+  const c = new Cluster(3, { checkpointEvery: 2 });
+  c.fire(2, 'election');
+  c.fire(2, 'checkpoint');
+  const leader = up(2, {}, c.disks[1]);
+  const first = sends(elect(leader, [3]), 'AppendEntries')[0]!.message;
+  expect([leader.log.floor, first.prevIndex, first.prevTerm]).toEqual([2, 2, 2]);
+  const refusal = sends(say(up(1, {}, recordsOf(1, 1, 1, 1)), 2, first), 'AppendReply')[0]!.message;
+  expect(sends(say(leader, 1, refusal), 'InstallSnapshot').map((o) => o.to)).toEqual([1]);
+});
+
+it('[RR1] the answer to a heartbeat of an earlier term confirms no round and no lease', () => {
+  const out = say(up(2, {}, recordsOf(2, 3)), 1, append(1, 0, 0));
+  expect(sends(out, 'AppendReply')[0]!.message).toMatchObject({ term: 3, round: 0, sentAt: -1 });
+});

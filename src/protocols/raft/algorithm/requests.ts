@@ -1,0 +1,94 @@
+// Clients' requests (RQ1, RQ2): taken in by the leader, deduplicated, answered when they are applied. Reads around the log (RR1–RR3).
+import type { Address, Micros } from '../../../base/units.ts';
+import type { Request } from '../../paxos/algorithm/messages.ts';
+import type { RaftEffect } from './effects.ts';
+import { sendHeartbeats } from './leader.ts';
+import { leaseUntil } from './leases.ts';
+import { redirect, reply } from './replies.ts';
+import { reachedByMajority, type Leadership, type Read, type Server } from './server.ts';
+
+/** Requests, and reads, that a leader keeps waiting; more are redirected. */
+const MAX_WAITING = 1000;
+
+export function onRequest(s: Server, client: Address, m: Request, now: Micros, out: RaftEffect[]): void {
+  const { session, sequence, operation, mode } = m;
+  const around = operation.op === 'get' ? mode : 'log';
+  if (around === 'stale') return answerStale(s, client, m, out);
+  const l = s.leadership;
+  if (l === null || l.queue.length >= MAX_WAITING || l.reads.length >= MAX_WAITING) return redirect(s, client, m, out);
+  if (around !== 'log') return onRead(s, l, { client, session, sequence, operation }, around, now, out);
+  if (answeredBefore(s, client, m, out)) return;
+  s.waiting.set(session, { client, sequence });
+  if (l.inFlight.get(session) === sequence || l.queue.some((q) => q.session === session && q.sequence === sequence))
+    out.push({ kind: 'known', session, sequence, why: 'in-flight' });
+  else l.queue.push({ client, session, sequence, operation });
+}
+
+/** Says that a request which has just come waits still. */
+export function noteIfQueued(s: Server, { session, sequence }: Request, out: RaftEffect[]): void {
+  const queue = s.leadership?.queue ?? [];
+  if (queue.some((q) => q.session === session && q.sequence === sequence))
+    out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });
+}
+
+// RQ2: the session table knows the result.
+function answeredBefore(s: Server, client: Address, m: Request, out: RaftEffect[]): boolean {
+  const last = s.machine.session(m.session);
+  if (last === undefined || m.sequence > last.sequence) return false;
+  out.push({ kind: 'known', session: m.session, sequence: m.sequence, why: 'answered' });
+  if (m.sequence === last.sequence) reply(s, client, { ...m, result: last.result }, 'log', 0, out);
+  return true;
+}
+
+// RR3: any server, with how far it is behind what it has heard of.
+function answerStale(s: Server, client: Address, m: Request, out: RaftEffect[]): void {
+  const { session, sequence } = m;
+  out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
+  reply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, 'stale', s.log.last() - s.appliedIndex, out);
+}
+
+// RR1: what is committed now is known once an entry of this term is. RR2: a lease confirms at once.
+function onRead(
+  s: Server,
+  l: Leadership,
+  asked: Omit<Read, 'mode' | 'index' | 'round' | 'confirmed'>,
+  mode: Read['mode'],
+  now: Micros,
+  out: RaftEffect[],
+): void {
+  const leased = mode !== 'quorum' && now < leaseUntil(s, l, now);
+  const confirmed = leased || s.settings.broken.has('read-without-quorum');
+  const index = Math.max(s.commitIndex, l.first);
+  l.reads.push({ ...asked, mode, index, round: l.round + 1, confirmed });
+  const { session, sequence } = asked;
+  const how = confirmed ? ({ stage: 'confirmed', by: leased ? 'lease' : 'nothing' } as const) : ({ stage: 'asked' } as const);
+  out.push({ kind: 'read', session, sequence, index, ...how });
+}
+
+/** RR1: one round of heartbeats for all reads that wait; what a majority has answered is confirmed; then it is answered when it is applied. */
+export function answerReads(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  if (l.reads.length === 0) return;
+  confirmReads(s, l, out);
+  const open = l.reads.filter((r) => !r.confirmed);
+  if (open.length > 0 && open.every((r) => r.round > l.round)) {
+    sendHeartbeats(s, l, now, out);
+    confirmReads(s, l, out); // of one server it is a majority by itself
+  }
+  const ready = (r: Read): boolean => r.confirmed && s.appliedIndex >= r.index;
+  for (const r of l.reads) {
+    if (!ready(r)) continue;
+    const { client, session, sequence, operation, mode } = r;
+    out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
+    reply(s, client, { session, sequence, result: s.machine.peek(operation) }, mode, 0, out);
+  }
+  l.reads = l.reads.filter((r) => !ready(r));
+}
+
+function confirmReads(s: Server, l: Leadership, out: RaftEffect[]): void {
+  const round = reachedByMajority(s, (m) => (m === s.id ? l.round : l.followers.get(m)!.round));
+  for (const r of l.reads) {
+    if (r.confirmed || r.round > round) continue;
+    r.confirmed = true;
+    out.push({ kind: 'read', session: r.session, sequence: r.sequence, stage: 'confirmed', by: 'quorum', index: r.index });
+  }
+}

@@ -1,0 +1,89 @@
+// Snapshots (RS1, RS2): the state machine and the session table at an applied index, in place of the log up to there.
+import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { checkpointBytes } from '../../paxos/algorithm/checkpoint.ts';
+import type { MachineDump } from '../../common/machine.ts';
+import type { RaftConfiguration } from './configuration.ts';
+import type { RaftEffect } from './effects.ts';
+import type { InstallSnapshot, RaftOutgoing } from './messages.ts';
+import type { Server } from './server.ts';
+import { answerInstalled, confirm } from './replies.ts';
+
+/** A value: shared by disk, memory and messages. */
+export interface Snapshot {
+  /** The last entry that it covers, and that entry's term. */
+  readonly index: Slot;
+  readonly term: number;
+  /** RM1: the latest configuration among the entries that it covers. */
+  readonly configuration: RaftConfiguration;
+  readonly state: MachineDump;
+  /** The state's digest at `index`. */
+  readonly digest: number;
+  /** Its size on disk and on the network. */
+  readonly bytes: number;
+}
+
+// Serialising takes time by size, and so does putting one in place.
+const costOf = ({ settings }: Server, { bytes }: Snapshot): Micros =>
+  Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
+
+/** RS1: each server takes its own, when enough has been applied since the last. */
+export function takeDueSnapshot(s: Server, out: RaftEffect[]): void {
+  const { checkpointEvery, checkpointMode } = s.settings;
+  if (checkpointEvery === 0 || s.taking !== null || s.appliedIndex - (s.snapshot?.index ?? 0) < checkpointEvery) return;
+  const index = s.appliedIndex;
+  const state = s.machine.dump();
+  const snapshot: Snapshot = {
+    index,
+    term: s.log.termAt(index)!,
+    configuration: s.log.configurationAt(index),
+    state,
+    digest: s.machine.digest(),
+    bytes: checkpointBytes(state),
+  };
+  s.taking = snapshot;
+  const cost = costOf(s, snapshot);
+  out.push({ kind: 'checkpoint', index, digest: snapshot.digest, bytes: snapshot.bytes, stage: 'begun' });
+  if (checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
+  out.push({ kind: 'timer', timer: 'checkpoint', min: cost, max: cost });
+}
+
+/** It is serialised: to the disk with it. */
+export function onSnapshotTimer(s: Server, out: RaftEffect[]): void {
+  const { taking } = s;
+  if (taking === null) return;
+  write(s, taking, [], out);
+  out.push({ kind: 'checkpoint', index: taking.index, digest: taking.digest, bytes: taking.bytes, stage: 'written' });
+}
+
+function write(s: Server, snapshot: Snapshot, then: readonly RaftOutgoing[], out: RaftEffect[]): void {
+  const record = { type: 'snapshot', snapshot, last: s.log.last(), term: s.term, votedFor: s.votedFor } as const;
+  out.push({ kind: 'write', record, then: [...then, { to: s.id, message: { type: 'SnapshotSaved', snapshot } }] });
+}
+
+/** RS1: only a snapshot that is synced takes the log's place. */
+export function onSnapshotSaved(s: Server, snapshot: Snapshot, out: RaftEffect[]): void {
+  if (s.taking?.index === snapshot.index) s.taking = null;
+  if (snapshot.index < (s.snapshot?.index ?? 0)) return;
+  s.snapshot = snapshot;
+  s.log.compact(snapshot.index);
+  out.push({ kind: 'checkpoint', index: snapshot.index, digest: snapshot.digest, bytes: snapshot.bytes, stage: 'saved' });
+  out.push({ kind: 'truncate', index: snapshot.index });
+}
+
+/** RS2: what it covers is committed. Entries behind it stay where the log agrees with it, and go otherwise. */
+export function installSnapshot(s: Server, from: Address, m: InstallSnapshot, out: RaftEffect[]): void {
+  const { snapshot } = m;
+  const { index, term, digest } = snapshot;
+  if (index <= s.commitIndex) return confirm(s, from, m, index, out);
+  if (s.log.termAt(index) !== term) s.log.replace(index, term, snapshot.configuration);
+  s.machine.load(snapshot.state);
+  s.snapshot = snapshot;
+  s.commitIndex = s.appliedIndex = index;
+  s.taking = null;
+  out.push({ kind: 'cancel', timer: 'checkpoint' });
+  out.push({ kind: 'install', index, digest, from: from as NodeId });
+  out.push({ kind: 'busy', micros: costOf(s, snapshot) });
+  const { round, sentAt } = m;
+  write(s, snapshot, [{ to: from, message: { type: 'AppendReply', term: s.term, round, sentAt, match: index, refused: null } }], out);
+  answerInstalled(s, out);
+}

@@ -1,0 +1,155 @@
+// One input, one pure step: (server, input, time) → effects. Each input changes the part of the state that it concerns; then everything that has
+// become possible is done.
+import { assert, assertNever } from '../../../base/assert.ts';
+import type { Address, Micros } from '../../../base/units.ts';
+import type { AppliedResult } from '../../paxos/algorithm/effects.ts';
+import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
+import { adoptTerm, askForVotes, onRequestVote, onVote, resetElectionTimer, resign, startElection } from './election.ts';
+import { onAppendEntries, onInstallSnapshot } from './follower.ts';
+import { appendQueued, commitReplicated, onAppended, onAppendReply, resendEntries, sendEntries, sendHeartbeats } from './leader.ts';
+import { longer } from './leases.ts';
+import { noteConfiguration, onCancelReconfigure, onConfigurationApplied, onReconfigure, progressChange } from './membership.ts';
+import type { RaftMessage } from './messages.ts';
+import { answerApplied } from './replies.ts';
+import { answerReads, noteIfQueued, onRequest } from './requests.ts';
+import { reachedByMajority, type Server } from './server.ts';
+import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
+import { onTimeoutNow, onTransfer, onTransferTick, progressTransfer } from './transfer.ts';
+
+/** Handles one input. `now` is the server's own clock. Returns the effects in the order in which they must be carried out. */
+export function step(s: Server, input: RaftInput, now: Micros): RaftEffect[] {
+  const out: RaftEffect[] = [];
+  if (s.damage !== null && input.kind !== 'start') {
+    if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
+    return out;
+  }
+  const configuration = s.log.configuration();
+  handle(s, input, now, out);
+  if (s.damage !== null) return out;
+  doWhatIsPossible(s, now, out);
+  noteConfiguration(s, configuration, out);
+  if (input.kind === 'message' && input.message.type === 'Request') noteIfQueued(s, input.message, out);
+  return out;
+}
+
+function handle(s: Server, input: RaftInput, now: Micros, out: RaftEffect[]): void {
+  switch (input.kind) {
+    case 'start':
+      return start(s, input.isNew, now, out);
+    case 'message':
+      return onMessage(s, input.from, input.message, now, out);
+    case 'timer':
+      return onTimer(s, input.timer, now, out);
+    case 'campaign':
+      return startElection(s, false, 'asked', now, out);
+    case 'transfer':
+      return onTransfer(s, input.to, now, out);
+    case 'reconfigure':
+      return onReconfigure(s, input.members, now, out);
+    case 'cancel-reconfigure':
+      return onCancelReconfigure(s, out);
+    default:
+      return assertNever(input);
+  }
+}
+
+// RP1: what recovery found is told first. RR2: what it had answered its leader is forgotten: it waits one whole lease.
+function start(s: Server, isNew: boolean, now: Micros, out: RaftEffect[]): void {
+  out.push({ kind: 'restart', replayed: s.replayed, term: s.term, applied: s.appliedIndex, damage: s.damage });
+  if (s.damage !== null) return;
+  if (!isNew && s.settings.leaseMicros > 0) s.barredUntil = now + longer(s, s.settings.leaseMicros);
+  resetElectionTimer(s, out);
+}
+
+function onMessage(s: Server, from: Address, m: RaftMessage, now: Micros, out: RaftEffect[]): void {
+  switch (m.type) {
+    case 'RequestVote':
+      return onRequestVote(s, from, m, now, out);
+    case 'Vote':
+      return onVote(s, from, m, now, out);
+    case 'TimeoutNow':
+      return onTimeoutNow(s, m, now, out);
+    case 'AppendEntries':
+      return onAppendEntries(s, from, m, now, out);
+    case 'InstallSnapshot':
+      return onInstallSnapshot(s, from, m, now, out);
+    case 'AppendReply':
+      if (m.term > s.term) return adoptTerm(s, m.term, out);
+      return onAppendReply(s, from, m, now, out);
+    case 'Appended':
+      return onAppended(s, m, out);
+    case 'SnapshotSaved':
+      return onSnapshotSaved(s, m.snapshot, out);
+    case 'Request':
+      return onRequest(s, from, m, now, out);
+    case 'Reply':
+    case 'Redirect':
+      return; // for clients
+    default:
+      return assertNever(m);
+  }
+}
+
+function onTimer(s: Server, timer: RaftTimer, now: Micros, out: RaftEffect[]): void {
+  switch (timer) {
+    case 'election':
+      return startElection(s, s.settings.preVote, 'timeout', now, out);
+    case 'heartbeat':
+      return onHeartbeatTimer(s, now, out);
+    case 'resend':
+      return onResendTimer(s, now, out);
+    case 'checkpoint':
+      return onSnapshotTimer(s, out);
+    default:
+      return assertNever(timer);
+  }
+}
+
+// RE7: a leader that has heard of no majority for a time-out resigns.
+function onHeartbeatTimer(s: Server, now: Micros, out: RaftEffect[]): void {
+  const l = s.leadership;
+  if (l === null) return;
+  const heardAt = reachedByMajority(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
+  if (s.settings.checkQuorum && now - heardAt >= s.settings.electionTimeoutMicros) return resign(s, 'no-quorum', out);
+  sendHeartbeats(s, l, now, out);
+  onTransferTick(s, l, now, out);
+}
+
+// RE2, RL2: what has not been answered is sent again.
+function onResendTimer(s: Server, now: Micros, out: RaftEffect[]): void {
+  if (s.leadership === null && s.candidacy === null) return;
+  const { resendMicros } = s.settings;
+  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
+  // Before its own vote is synced nobody has been asked.
+  else if (s.candidacy!.votes !== 0) askForVotes(s, out);
+}
+
+function doWhatIsPossible(s: Server, now: Micros, out: RaftEffect[]): void {
+  if (s.leadership !== null) commitReplicated(s, s.leadership, out);
+  applyCommitted(s, now, out);
+  takeDueSnapshot(s, out);
+  const l = s.leadership;
+  if (l === null) return;
+  answerReads(s, l, now, out);
+  progressChange(s, l, now, out);
+  appendQueued(s, l, out);
+  sendEntries(s, l, now, out);
+  progressTransfer(s, l, now, out);
+}
+
+/** RC3: committed entries take effect in the order of the log. */
+function applyCommitted(s: Server, now: Micros, out: RaftEffect[]): void {
+  while (s.appliedIndex < s.commitIndex) {
+    const slot = ++s.appliedIndex;
+    const found = s.log.get(slot);
+    assert(found !== undefined, 'what is committed is in the log', { server: s.id, slot });
+    const { entry } = found;
+    const results: AppliedResult[] = [];
+    if (entry.type === 'commands')
+      for (const c of entry.commands) results.push({ session: c.session, sequence: c.sequence, ...s.machine.apply(c, true) });
+    out.push({ kind: 'apply', slot, entry, digest: s.machine.digest(), results });
+    for (const r of results) answerApplied(s, r, out);
+    if (entry.type === 'configuration') onConfigurationApplied(s, slot, now, out);
+  }
+}

@@ -1,0 +1,68 @@
+// Leadership transfer (RT1–RT4): on command, to the preferred leader, and by a leader that is removed (RM7).
+import type { Micros, NodeId } from '../../../base/units.ts';
+import { isVoter } from './configuration.ts';
+import type { RaftEffect } from './effects.ts';
+import { resign, startElection } from './election.ts';
+import { MAX_ENTRIES, sendHeartbeats } from './leader.ts';
+import type { TimeoutNow } from './messages.ts';
+import { isSettled, othersOf, type Leadership, type Server, type Transfer } from './server.ts';
+
+/** RT4: election time-outs to wait after a transfer has failed. Each attempt holds up the clients for one. */
+const RETRY_TIMEOUTS = 10;
+
+/** RT1: an operator names the next leader. */
+export function onTransfer(s: Server, to: NodeId, now: Micros, out: RaftEffect[]): void {
+  const l = s.leadership;
+  if (l !== null && mayTransfer(s, l, to)) begin(l, to, 'asked', now, out);
+  else out.push({ kind: 'hand-over', stage: 'refused', to, why: 'asked' });
+}
+
+const mayTransfer = (s: Server, l: Leadership, to: NodeId): boolean => l.transfer === null && isSettled(s, l) && othersOf(s).includes(to);
+
+// RT4: only to a server that answers and keeps up, since clients wait during a transfer.
+function transferToPreferred(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  const { preferredLeader: to, electionTimeoutMicros } = s.settings;
+  if (to === 0 || now < l.preferAfter || !mayTransfer(s, l, to)) return;
+  const { heardAt, match } = l.followers.get(to)!;
+  if (now - heardAt < electionTimeoutMicros && match >= Math.max(l.first, s.commitIndex - MAX_ENTRIES)) begin(l, to, 'preferred', now, out);
+}
+
+function begin(l: Leadership, to: NodeId, why: Transfer['why'], now: Micros, out: RaftEffect[]): void {
+  l.transfer = { to, why, since: now, sent: false };
+  out.push({ kind: 'hand-over', stage: 'begun', to, why });
+}
+
+/** RT1: TimeoutNow leaves when the whole log is committed and the target has it. RM7: a removed leader picks the member that has most. */
+export function progressTransfer(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  if (l.transfer === null && isSettled(s, l) && !isVoter(s.log.configuration(), s.id)) {
+    const best = othersOf(s).reduce((a, b) => (l.followers.get(b)!.match > l.followers.get(a)!.match ? b : a));
+    begin(l, best, 'removed', now, out);
+  }
+  if (l.transfer === null || l.transfer.sent) return;
+  const { to, why } = l.transfer;
+  if (Math.min(l.followers.get(to)!.match, s.commitIndex) < s.log.last()) return;
+  l.transfer = { ...l.transfer, sent: true };
+  l.leaseGivenUp = !s.settings.broken.has('lease-after-transfer');
+  out.push({ kind: 'hand-over', stage: 'sent', to, why });
+  if (why === 'removed') sendHeartbeats(s, l, now, out); // its last: they tell that the change is committed
+  out.push({ kind: 'send', to, message: { type: 'TimeoutNow', term: s.term } });
+  if (why === 'removed') resign(s, 'removed', out);
+}
+
+/** At each heartbeat. RT1: a transfer is given up after an election time-out. */
+export function onTransferTick(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+  const T = s.settings.electionTimeoutMicros;
+  if (l.transfer === null) return transferToPreferred(s, l, now, out);
+  const { to, why, since } = l.transfer;
+  if (now - since < T) return;
+  l.transfer = null;
+  l.preferAfter = now + RETRY_TIMEOUTS * T;
+  out.push({ kind: 'hand-over', stage: 'timed-out', to, why });
+  if (why === 'removed') resign(s, 'removed', out);
+}
+
+/** RT2: an election at once, without a pre-vote. */
+export function onTimeoutNow(s: Server, m: TimeoutNow, now: Micros, out: RaftEffect[]): void {
+  if (m.term === s.term) startElection(s, false, 'transfer', now, out);
+  else out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'stale' });
+}

@@ -1,0 +1,44 @@
+// Raft's checks as keyframes and restored runs use them. That they notice broken rules is tested in `../search/raft-seeds.test.ts`.
+import { expect, it } from 'vitest';
+import { Chunked } from '../../../base/chunked.ts';
+import { writeGraph } from '../../../base/graph-text.ts';
+import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
+import { RAFT, type Raft } from '../simulation/raft.ts';
+import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { RaftChecks } from './checks.ts';
+import { Reads } from '../../../core/checks/reads.ts';
+
+const config: Config = {
+  ...DEFAULT_CONFIG,
+  protocol: 'raft',
+  nodes: 3,
+  clients: 4,
+  keys: 1,
+  checkpointEvery: 10,
+  readPercent: 30,
+  readMode: 'stale',
+};
+const textOf = (checks: RaftChecks): string => writeGraph(checks, { RaftChecks, Chunked, Reads });
+
+function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)): RaftChecks {
+  while (checks.lastChosen() < index) expect(checks.observe(world.step()!, world)).toBeNull();
+  return checks;
+}
+
+it('a clone stays as it was, and the checks do not grow with the run', () => {
+  const world = makeWorld<Raft>({ config }, RAFT);
+  const checks = runTo(160, world);
+  const copy = checks.clone();
+  const before = textOf(copy);
+  runTo(480, world, checks);
+  expect(textOf(copy)).toBe(before);
+  expect([copy.chosen(160)?.term, checks.chosen(160)]).toEqual([1, undefined]);
+  expect(textOf(checks).length).toBeLessThan(1.3 * before.length);
+});
+
+it('a run that begins with the disks of another is checked without a false alarm', () => {
+  const former = makeWorld<Raft>({ config }, RAFT);
+  runTo(35, former);
+  const disks = former.nodes.map(({ disk }) => Array.from({ length: disk.durable }, (_, i) => disk.rows.get(i)!));
+  expect(runTo(70, makeWorld<Raft>({ config, disks }, RAFT)).tried['I10']).toBeGreaterThan(0);
+});

@@ -1,0 +1,304 @@
+// The five safety properties of Raft (figure 3 of the paper), and I10 for reads, outside the protocol: they see what is written, sent and announced,
+// never a server's own bookkeeping. What grows with the run is shared between clones, and let go when every server has it in a snapshot.
+import { Chunked } from '../../../base/chunked.ts';
+import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
+import { printEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import type { RaftNote } from '../algorithm/effects.ts';
+import type { LogEntry } from '../algorithm/log.ts';
+import type { Snapshot } from '../algorithm/snapshot.ts';
+import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
+import type { Raft } from '../simulation/raft.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { cloneWritten, entryAt, lastOf, readableRecords, readLog, termAt, writeTo, type WrittenLog } from './raft-logs.ts';
+import { Reads } from '../../../core/checks/reads.ts';
+import { finding, RAFT_CHECK_TITLES, type Finding, type Tried } from '../../../core/checks/wording.ts';
+
+/** An entry that a leader has committed. A value. */
+export interface Committed extends LogEntry {
+  /** The leader that committed it first, and that leader's term. */
+  readonly by: NodeId;
+  readonly inTerm: number;
+  readonly event: EventNumber;
+}
+
+/** What stands at an index in a term, wherever that is; and the term of the entry before it. */
+interface Known extends LogEntry {
+  readonly before: number;
+}
+
+interface Applied {
+  readonly entry: Entry;
+  readonly digest: number;
+  readonly by: NodeId;
+}
+
+/** An election that was won, and the highest term that had a leader by then. */
+interface Elected {
+  readonly term: number;
+  readonly node: NodeId;
+  readonly highest: number;
+}
+
+/** What is known of one server. */
+interface Watched {
+  log: WrittenLog;
+  /** The term in which it leads by its own account; 0: it does not lead. */
+  leads: number;
+  applied: Slot;
+  /** Up to here it has a snapshot that is synced. */
+  saved: Slot;
+}
+
+const said = ({ term, entry }: LogEntry): string => `${printEntry(entry)} of term ${term}`;
+
+/** All checks of one run. One owner; `clone()` goes with the world's. Made before the world's first event. */
+export class RaftChecks {
+  private counts: Tried = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
+  private servers: Watched[];
+  private elections = new Chunked<Elected>();
+  /** These three by index. */
+  private known = new Chunked<readonly Known[]>();
+  private committed = new Chunked<Committed>();
+  private applied = new Chunked<Applied>();
+  private reads = new Reads();
+  /** The index of the newest snapshot that the run began with: what came before it is not known. */
+  private base: Slot = 0;
+  /** What the event being looked at violates. */
+  private found: Finding[] = [];
+
+  constructor(world: World<Raft>) {
+    this.servers = world.nodes.map((n) => watch(readLog(n.disk)));
+    this.servers.forEach(({ log }, i) => {
+      for (let index = log.floor + 1; index <= lastOf(log); index++) this.checkMatching(i + 1, index, entryAt(log, index)!);
+    });
+    const snapshot = newestSnapshot(world);
+    if (snapshot === null) return;
+    this.base = snapshot.index;
+    this.reads.assumeState(snapshot.index, snapshot.state.items);
+  }
+
+  /** How often each check has been tried: `{ R1: 812, … }`. */
+  get tried(): Readonly<Record<string, number>> {
+    return this.counts;
+  }
+
+  /** Sees one event just executed in `world`; returns the first property that does not hold. */
+  observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
+    const { number, actor, notes, noteActors, worldNotes } = record;
+    // What the disks that the run begins with break by themselves is told at its first event.
+    if (number > 0 && this.found.length > 0) this.found = [];
+    for (const n of worldNotes) {
+      if (n.kind === 'added') this.servers.push(watch(readLog(world.node(n.node).disk)));
+      if (n.kind === 'invoke' || n.kind === 'answered') this.reads.onWorldNote(n, number);
+    }
+    this.onWritten(record);
+    for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!, number);
+    for (const flight of record.sent) if (flight.sentBy === number) this.onSend(flight, number);
+    // Last: a server whose disk is full stops in the middle of an event.
+    for (const n of worldNotes)
+      if (n.kind === 'crashed') Object.assign(this.server(n.node), { leads: 0, log: readLog(world.node(n.node).disk) });
+    return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
+  }
+
+  /** All that the last event violates, in the order in which it was found. */
+  allFound(event: EventNumber): readonly Violation[] {
+    return this.found.map((f) => ({ ...f, event }));
+  }
+
+  /** What is committed at the index. Undefined where nothing is, or only snapshots hold it. */
+  chosen(index: Slot): Committed | undefined {
+    return this.committed.get(index);
+  }
+
+  /** The highest index that is committed. */
+  lastChosen(): Slot {
+    return Math.max(this.committed.length - 1, this.base);
+  }
+
+  /** How far the server has announced that it applied since it came up. */
+  appliedBy(node: NodeId): Slot {
+    return this.server(node).applied;
+  }
+
+  clone(): RaftChecks {
+    const copy = Object.create(RaftChecks.prototype) as RaftChecks;
+    copy.counts = { ...this.counts };
+    copy.servers = this.servers.map((s) => ({ ...s, log: cloneWritten(s.log) }));
+    copy.elections = this.elections.clone();
+    copy.known = this.known.clone();
+    copy.committed = this.committed.clone();
+    copy.applied = this.applied.clone();
+    copy.reads = this.reads.clone();
+    copy.base = this.base;
+    copy.found = this.found.slice();
+    return copy;
+  }
+
+  private server(node: NodeId): Watched {
+    return this.servers[node - 1]!;
+  }
+
+  private report(id: string, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
+    this.found.push(finding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
+  }
+
+  private onWritten({ actor, written, notes }: EventRecord<Raft>): void {
+    for (const { record: r } of written) {
+      const { log, leads } = this.server(actor);
+      if (r.type === 'append') {
+        // One message can depose a leader and replace its entries.
+        if (leads > 0 && !notes.some((n) => n.kind === 'resign')) this.checkAppendOnly(actor, r.index, r);
+        this.checkMatching(actor, r.index, r);
+      }
+      writeTo(log, r);
+    }
+  }
+
+  private onNote(node: NodeId, note: RaftNote, event: EventNumber): void {
+    const server = this.server(node);
+    switch (note.kind) {
+      case 'restart':
+        server.applied = note.applied;
+        return;
+      case 'resign':
+        server.leads = 0;
+        return;
+      case 'lead':
+        this.checkOneLeader(node, note.term);
+        server.leads = note.term;
+        return this.checkCompleteness(node);
+      case 'commit':
+        return note.how === 'majority' ? this.onCommit(node, note.index, event) : undefined;
+      case 'install':
+        return this.checkApplied(node, note.index, null, note.digest);
+      case 'apply':
+        return this.onApply(node, note);
+      case 'truncate':
+        server.saved = note.index;
+        return this.forget();
+      default:
+        return;
+    }
+  }
+
+  private onSend({ from, message: m }: Flight<Raft>, event: EventNumber): void {
+    if (m.type === 'AppendEntries' || m.type === 'InstallSnapshot') this.checkOneLeader(from, m.term);
+    const found = m.type === 'Reply' && m.appliedIndex >= this.base ? this.reads.onReply(from, m, event, this.counts) : null;
+    if (found !== null) this.found.push(found);
+  }
+
+  private onCommit(by: NodeId, upTo: Slot, event: EventNumber): void {
+    const { log, leads: inTerm } = this.server(by);
+    for (let index = Math.max(this.committed.length, log.floor + 1); index <= Math.min(upTo, lastOf(log)); index++) {
+      const { term, entry } = entryAt(log, index)!;
+      this.committed.set(index, { term, entry, by, inTerm, event });
+    }
+    for (let node = 1; node <= this.servers.length; node++) if (this.server(node).leads > inTerm) this.checkCompleteness(node);
+  }
+
+  private onApply(node: NodeId, { slot, entry, digest, results }: Extract<RaftNote, { kind: 'apply' }>): void {
+    this.checkApplied(node, slot, entry, digest);
+    if (slot >= this.applied.length && slot > this.base && entry.type === 'commands') this.reads.onEffect(slot, entry.commands, results);
+    if (this.applied.get(slot) === undefined) this.applied.set(slot, { entry, digest, by: node });
+  }
+
+  private forget(): void {
+    const everywhere = Math.min(...this.servers.map((s) => s.saved));
+    for (const table of [this.known, this.committed, this.applied]) table.forget(everywhere);
+  }
+
+  // R1.
+  private checkOneLeader(node: NodeId, term: number): void {
+    this.counts.R1!++;
+    if (this.server(node).leads === term) return;
+    const { elections } = this;
+    for (let i = elections.length - 1; i >= 0 && elections.get(i)!.highest >= term; i--) {
+      const other = elections.get(i)!;
+      if (other.term !== term) continue;
+      if (other.node !== node)
+        this.report('R1', [other.node, node], null, `n${other.node} leads in term ${term}.`, `n${node} leads in term ${term}.`);
+      return;
+    }
+    elections.push({ term, node, highest: Math.max(term, elections.get(elections.length - 1)?.highest ?? 0) });
+  }
+
+  // R2.
+  private checkAppendOnly(node: NodeId, index: Slot, written: LogEntry): void {
+    this.counts.R2!++;
+    const { log, leads } = this.server(node);
+    if (index > lastOf(log)) return;
+    const old = entryAt(log, index);
+    const has = `n${node} leads in term ${leads}, with ${old === undefined ? 'a snapshot' : said(old)} at index ${index}.`;
+    this.report('R2', [node], index, has, `It writes ${said(written)} there.`);
+  }
+
+  // R3. By induction over the indexes it is enough that the same entry always has the same entry before it.
+  private checkMatching(node: NodeId, index: Slot, { term, entry }: LogEntry): void {
+    this.counts.R3!++;
+    const before = termAt(this.server(node).log, index - 1) ?? -1;
+    const all = this.known.get(index) ?? [];
+    const known = all.find((k) => k.term === term);
+    if (known === undefined)
+      this.known.set(
+        index,
+        [...all, { term, entry, before }].sort((a, b) => a.term - b.term),
+      );
+    else if (known.before !== before || !sameEntry(known.entry, entry))
+      this.report(
+        'R3',
+        [node],
+        index,
+        `One log has ${said(known)} at index ${index}, after an entry of term ${known.before}.`,
+        before < 0 ? `n${node} has nothing before it.` : `n${node} has ${said({ term, entry })} there, after an entry of term ${before}.`,
+      );
+  }
+
+  // R4, from the end: by R3, a log that has a committed entry has all before it. What a snapshot covers, R5 looks at.
+  private checkCompleteness(node: NodeId): void {
+    this.counts.R4!++;
+    const { log, leads } = this.server(node);
+    let missing = 0;
+    for (let index = this.committed.length - 1; index > log.floor; index--) {
+      const c = this.committed.get(index);
+      if (c === undefined || c.term === termAt(log, index)) break;
+      if (c.inTerm < leads) missing = index;
+    }
+    if (missing === 0) return;
+    const c = this.committed.get(missing)!;
+    const own = entryAt(log, missing);
+    this.report(
+      'R4',
+      [c.by, node],
+      missing,
+      `n${c.by}, the leader of term ${c.inTerm}, has committed ${said(c)} at index ${missing}.`,
+      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'nothing' : said(own)} there.`,
+    );
+  }
+
+  // R5: the entry (null: a snapshot is installed), and what it made of the state.
+  private checkApplied(node: NodeId, index: Slot, entry: Entry | null, digest: number): void {
+    this.counts.R5!++;
+    this.server(node).applied = index;
+    const first = this.applied.get(index);
+    if (first === undefined) return;
+    const same = entry === null || sameEntry(first.entry, entry);
+    if (same && first.digest === digest) return;
+    this.report(
+      'R5',
+      [first.by, node],
+      index,
+      `n${first.by} has applied ${printEntry(first.entry)} at index ${index}.`,
+      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${printEntry(entry)}`} there${same ? ', and comes to another state' : ''}.`,
+    );
+  }
+}
+
+const watch = (log: WrittenLog): Watched => ({ log, leads: 0, applied: log.floor, saved: log.floor });
+
+function newestSnapshot(world: World<Raft>): Snapshot | null {
+  let newest: Snapshot | null = null;
+  for (const n of world.nodes)
+    for (const r of readableRecords(n.disk))
+      if (r.type === 'snapshot' && (newest === null || r.snapshot.index > newest.index)) newest = r.snapshot;
+  return newest;
+}

@@ -1,0 +1,163 @@
+// Raft as pictures show it (`protocol-view.ts`): a server's card, and the log, in fact and as each server has it. A colour is a term.
+import type { Slot } from '../../../base/units.ts';
+import { listNodes, plural } from '../../../base/words.ts';
+import { termBallot } from '../../paxos/algorithm/ballot.ts';
+import type { Configuration } from '../../paxos/algorithm/configuration.ts';
+import { countVotes, votersOf } from '../algorithm/configuration.ts';
+import { recoverServer } from '../algorithm/recovery.ts';
+import { isSettled, mayCampaign, type Server } from '../algorithm/server.ts';
+import { chosenInFact, leadingNode } from '../../../core/scenario/facts.ts';
+import { localTime, trueSpan } from '../../../core/sim/clock.ts';
+import { recordsOf } from '../../../core/sim/disk.ts';
+import type { Raft } from '../simulation/raft.ts';
+import { RAFT_READER } from '../simulation/read-raft.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { cell, EMPTY, FOLDED } from '../../../core/view/cells.ts';
+import type { BallotFrame, CellFrame, SlotDetail } from '../../../core/view/frame.ts';
+import type { CardFacts, ProtocolView } from '../../../core/view/protocol-view.ts';
+import type { ChoicesSeen } from '../../../core/view/truth.ts';
+import { whatStops } from '../../../core/view/waits-for.ts';
+import { ballotFrame } from '../../../core/view/words.ts';
+
+type RaftNode = SimNode<Raft>;
+
+const termFrame = (term: number): BallotFrame | null => ballotFrame(termBallot(term));
+
+/** What servers that are down would recover. Their disks change only by hand. */
+const recovered = new WeakMap<Server, { readonly rows: number; readonly server: Server }>();
+
+/** A server that is down has nothing but its disk. */
+function serverOf({ id, status, node, disk }: RaftNode): Server {
+  if (status !== 'crashed') return node;
+  const rows = disk.rows.length;
+  if (recovered.get(node)?.rows !== rows) recovered.set(node, { rows, server: recoverServer(id, node.settings, recordsOf(disk), null) });
+  return recovered.get(node)!.server;
+}
+
+/** The leader, or else the server that knows most. */
+const referenceOf = (world: World<Raft>): Server =>
+  leadingNode(world)?.node ?? world.nodes.map(serverOf).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
+
+/** From this index on its entries are only in the write cache. */
+function unsyncedFrom({ disk: { rows, durable } }: RaftNode): Slot {
+  let from = Infinity;
+  for (let i = durable; i < rows.length; i++) from = Math.min(from, RAFT_READER.voteIn(rows.get(i)!.record)?.slot ?? Infinity);
+  return from;
+}
+
+function row(n: RaftNode, slots: readonly Slot[]): readonly CellFrame[] {
+  const { log, appliedIndex } = serverOf(n);
+  const unsynced = unsyncedFrom(n);
+  return slots.map((index) => {
+    const held = log.get(index);
+    if (held === undefined) return index <= log.floor ? FOLDED : EMPTY;
+    return cell(index <= appliedIndex ? 'applied' : index < unsynced ? 'voted' : 'written', held.entry, termFrame(held.term));
+  });
+}
+
+// The checks remember what a leader has committed when every server has forgotten it.
+function truthAt(world: World<Raft>, index: Slot, checks: ChoicesSeen | null): CellFrame {
+  const counted = checks?.chosen?.(index);
+  const known = counted === undefined ? chosenInFact(world, index) : { entry: counted.entry, ballot: termBallot(counted.term ?? 0) };
+  if (known !== null) return cell('applied', known.entry, ballotFrame(known.ballot));
+  return world.nodes.some((n) => index <= n.node.log.floor) ? FOLDED : EMPTY;
+}
+
+function card(world: World<Raft>, n: RaftNode): CardFacts {
+  const s = serverOf(n);
+  const { candidacy, snapshot, taking } = s;
+  const configuration = s.log.configuration();
+  const timeout = n.status === 'up' && s.role !== 'leader' && mayCampaign(s) ? n.timers.get('election') : undefined;
+  const serialising = n.timers.get('checkpoint');
+  const now = localTime(n.clock, world.now);
+  const leaseLeft = RAFT_READER.leaseUntil(s, now) - now;
+  return {
+    role: s.role,
+    ballot: termFrame(s.term),
+    promised: termFrame(s.term),
+    leader: s.leader,
+    commitIndex: s.commitIndex,
+    appliedIndex: n.status === 'crashed' ? 0 : s.appliedIndex,
+    promises:
+      candidacy === null || candidacy.pre
+        ? null
+        : {
+            from: votersOf(configuration).filter((id) => (candidacy.votes & (1 << id)) !== 0),
+            needed: countVotes(configuration, candidacy.votes).needed,
+          },
+    timeout: timeout === undefined ? null : { setAt: timeout.setAt, dueAt: timeout.dueAt },
+    waitsFor: whatStops(n, world) ?? serverWaits(n),
+    membership: RAFT_READER.membership(s),
+    change: changeOf(s),
+    checkpoint: {
+      index: snapshot?.index ?? 0,
+      bytes: snapshot?.bytes ?? 0,
+      taking: taking && { index: taking.index, bytes: taking.bytes, setAt: serialising?.setAt ?? 0, until: serialising?.dueAt ?? null },
+      installingFrom: 0,
+    },
+    logFloor: s.log.floor,
+    leases: s.leadership !== null && leaseLeft > 0 ? [{ what: 'leader', node: n.id, until: world.now + trueSpan(n.clock, leaseLeft) }] : [],
+  };
+}
+
+function changeOf(s: Server): string {
+  const l = s.leadership;
+  if (l === null || isSettled(s, l)) return '';
+  if (l.change?.round) return 'Waits for the new servers to catch up.';
+  if (l.change !== null) return 'Waits until it may append the new configuration.';
+  return `Waits until the ${s.log.configuration().old === null ? 'new' : 'joint'} configuration is committed.`;
+}
+
+function serverWaits({ node: s, disk }: RaftNode): string {
+  const { candidacy, leadership } = s;
+  if (leadership?.transfer) return `Waits for n${leadership.transfer.to} to take over.`;
+  if (leadership !== null) {
+    const next = Math.max(s.commitIndex + 1, leadership.first);
+    return changeOf(s) || (next <= s.log.last() ? `Waits until a majority has index ${next} on disk.` : '');
+  }
+  if (disk.held.some((h) => h.sends.length > 0)) return 'Waits for the sync of what it has written.';
+  if (candidacy === null) return s.leader === 0 ? 'Waits for a leader.' : '';
+  const { count, needed } = countVotes(s.log.configuration(), candidacy.votes);
+  return `Waits for ${plural(needed - count, candidacy.pre ? 'more pre-vote' : 'more vote')}.`;
+}
+
+function configurations(world: World<Raft>): readonly Configuration[] {
+  const { log } = referenceOf(world);
+  const all = [log.configuration()];
+  while (all[0]!.index > log.floor) all.unshift(log.configurationAt(all[0]!.index - 1));
+  return all.map((c) => ({ slot: c.index, from: Math.max(1, c.index), members: votersOf(c) }));
+}
+
+function indexDetail(world: World<Raft>, index: Slot, checks: ChoicesSeen | null): SlotDetail {
+  const holders = new Map<string, number[]>();
+  for (const n of world.nodes) {
+    const { state, text, ballot } = row(n, [index])[0]!;
+    if (ballot === null) continue;
+    const key = `${text} of term ${ballot.round} is ${state === 'written' ? 'written and not synced at' : 'in the log of'}`;
+    holders.set(key, [...(holders.get(key) ?? []), n.id]);
+  }
+  const { state, text } = truthAt(world, index, checks);
+  const open =
+    holders.size === 0
+      ? 'No server has an entry here.'
+      : 'Nothing is committed here yet. A leader commits an entry of its own term when a majority has it, and all entries before it.';
+  const verdict = state === 'empty' ? open : state === 'folded' ? 'It is committed, and only snapshots hold it.' : `${text} is committed.`;
+  return { slot: index, lines: [verdict, ...[...holders].map(([what, nodes]) => `${what} ${listNodes(nodes)}.`)] };
+}
+
+export const RAFT_VIEW: ProtocolView<Raft> = {
+  card,
+  // RL3: a log has no gaps.
+  extent: (world) => ({
+    last: Math.max(...world.nodes.map((n) => serverOf(n).log.last())),
+    commitIndex: referenceOf(world).commitIndex,
+    gaps: [],
+    lacking: [],
+  }),
+  row,
+  truth: (world, slots, checks) => slots.map((index) => truthAt(world, index, checks)),
+  configurations,
+  members: (world) => RAFT_READER.members(referenceOf(world)),
+  slot: indexDetail,
+};

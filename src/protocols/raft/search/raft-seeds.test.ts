@@ -1,0 +1,48 @@
+// Raft in random worlds with random faults: nothing may be found, and in the calm at the end every request is answered. With a rule off, something
+// is found.
+import { describe, expect, it } from 'vitest';
+import { seedRanges } from '../../../base/tier-testing.ts';
+import type { AnySwitch } from '../../../core/sim/switches.ts';
+import { RAFT_SEEDS } from '../../../core/search/known-seeds-testing.ts';
+import { replayRun, runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type Outcome } from '../../../core/search/run-seed.ts';
+import { shrink } from '../../../core/search/shrink.ts';
+
+const runRaftSeed = (seed: number, switches: readonly AnySwitch[] = []): Outcome =>
+  runSeed(seed, { ...SEARCH_DEFAULTS, protocol: 'raft', switches });
+
+describe('Raft, all rules on', () => {
+  for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 100, soak: 300 }))
+    it(`${label}: its five properties hold and are checked often, every request is answered, the replicas converge`, { tags }, () => {
+      const outcomes = seeds.map((seed) => runRaftSeed(seed));
+      for (const { seed, kind, why } of outcomes) expect({ seed, kind, why }).toEqual({ seed, kind: 'held', why: '' });
+      for (const id of ['R1', 'R2', 'R3', 'R4', 'R5']) {
+        const checks = outcomes.reduce((sum, { tried }) => sum + (tried[id] ?? 0), 0);
+        expect(checks / seeds.length, `${id}, checks per seed`).toBeGreaterThan(2);
+      }
+    });
+});
+
+describe('Raft with a rule off', () => {
+  it.each(Object.entries(RAFT_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
+    const o = runRaftSeed(seed, [rule as AnySwitch]);
+    expect(o.violation).not.toBeNull();
+    const { header, journal, violation } = shrink({ ...o, violation: o.violation! }, 20);
+    expect(replayRun(header, journal, violation.event + 1).violation?.invariant).toBe(o.violation!.invariant);
+  });
+});
+
+describe('one story on both protocols', () => {
+  it('has the same faults at the same times, and nothing is found', { tags: ['slow'] }, () => {
+    const faults = (o: Outcome): unknown[] =>
+      o.journal.filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind)).map((e) => [e.at, e.input]);
+    let count = 0;
+    for (let seed = 1; seed <= 20; seed++) {
+      const [a, b] = runSeedOnBoth(seed);
+      expect([seed, a.why, b.why]).toEqual([seed, '', '']);
+      expect(a.header.config.protocol).not.toBe(b.header.config.protocol);
+      expect(faults(b)).toEqual(faults(a));
+      count += faults(a).length;
+    }
+    expect(count).toBeGreaterThan(50);
+  });
+});

@@ -1,0 +1,120 @@
+// The rows of Raft in the table of message types.
+import type { Slot } from '../../../base/units.ts';
+import { listNodes } from '../../../base/words.ts';
+import { termBallot } from '../../paxos/algorithm/ballot.ts';
+import { entryText, printEntry } from '../../common/entry.ts';
+import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
+import type { Snapshot } from '../algorithm/snapshot.ts';
+import type { ClientMessage } from '../../../core/sim/messages/client.ts';
+import { entryWords, MAX_LISTED, more, type MessageFields, type MessageTable } from '../../../core/sim/messages/spec.ts';
+
+const upTo = (index: Slot): string => (index === 0 ? 'nothing yet' : `index ${index}`);
+const entryAt = (index: Slot, term: number): string => (index === 0 ? 'none' : `index ${index}, term ${term}`);
+
+/** `4 x=1`, `4–6`. */
+const carried = ({ prevIndex, entries }: AppendEntries): string =>
+  entries.length === 1 ? `${prevIndex + 1} ${entryText(entries[0]!.entry)}` : `${prevIndex + 1}–${prevIndex + entries.length}`;
+
+function entriesField({ prevIndex, entries }: AppendEntries): string {
+  const listed = entries.slice(0, MAX_LISTED).map((e, i) => `index ${prevIndex + 1 + i}, term ${e.term}: ${entryWords(e.entry)}`);
+  return entries.length === 0 ? 'none: it is a heartbeat' : listed.join('; ') + more(entries.length);
+}
+
+const snapshotFields = ({ snapshot }: { readonly snapshot: Snapshot }): MessageFields => [
+  ['Up to', entryAt(snapshot.index, snapshot.term)],
+  ['Members', listNodes(snapshot.configuration.members)],
+  ['Size', `${snapshot.bytes} bytes`],
+];
+
+export const RAFT_MESSAGES: MessageTable<Exclude<RaftMessage, ClientMessage>> = {
+  RequestVote: {
+    kind: 'phase1',
+    answers: false,
+    label: (m) => `${m.pre ? 'Pre-vote' : 'RequestVote'} t${m.term}`,
+    name: (m) => `${m.pre ? 'request for a pre-vote' : 'RequestVote'} for term ${m.term}`,
+    line: (m) => `RequestVote t${m.term}${m.pre ? ' pre' : ''} last ${m.lastIndex} t${m.lastTerm}`,
+    fields: (m) => [
+      [m.pre ? 'Term would be' : 'Term', String(m.term)],
+      ['Its last entry', entryAt(m.lastIndex, m.lastTerm)],
+    ],
+  },
+  Vote: {
+    kind: 'phase1',
+    answers: true,
+    label: (m) => `${m.pre ? 'Pre-vote' : 'Vote'}: ${m.granted ? 'yes' : 'no'}`,
+    name: (m) => `${m.granted ? (m.pre ? 'pre-vote' : 'vote') : 'refusal'} for term ${m.election}`,
+    line: (m) => `Vote t${m.election}${m.pre ? ' pre' : ''} ${m.granted ? 'yes' : 'no'}`,
+    fields: (m) => [
+      ['For term', String(m.election)],
+      ['Answer', m.granted ? 'yes' : 'no'],
+      ['The voter’s term', String(m.term)],
+    ],
+    ballot: (m) => termBallot(m.election),
+  },
+  TimeoutNow: {
+    kind: 'phase1',
+    answers: false,
+    label: () => 'TimeoutNow',
+    line: (m) => `TimeoutNow t${m.term}`,
+    fields: (m) => [['Term', String(m.term)]],
+  },
+  AppendEntries: {
+    kind: 'phase2',
+    answers: false,
+    isEmpty: (m) => m.entries.length === 0,
+    label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `Append ${carried(m)}`),
+    name: (m) => (m.entries.length === 0 ? `heartbeat of term ${m.term}` : `AppendEntries (${carried(m)})`),
+    line: (m) =>
+      `AppendEntries t${m.term} after ${m.prevIndex} t${m.prevTerm} [${m.entries.map((e) => `t${e.term} ${printEntry(e.entry)}`).join(', ')}] commit ${m.commitIndex}`,
+    fields: (m) => [
+      ['Term', String(m.term)],
+      ['Entries', entriesField(m)],
+      ['The entry before', entryAt(m.prevIndex, m.prevTerm)],
+      ['Committed up to', upTo(m.commitIndex)],
+    ],
+    slot: (m) => (m.entries.length === 0 ? 0 : m.prevIndex + 1),
+    entry: (m) => m.entries[0]?.entry,
+  },
+  AppendReply: {
+    kind: 'phase2',
+    answers: true,
+    isEmpty: (m) => m.match === 0 && m.refused === null,
+    label: (m) => (m.refused !== null ? `No match at ${m.refused.prevIndex}` : m.match === 0 ? 'Heartbeat heard' : `Stored ${m.match}`),
+    name: (m) => (m.match === 0 ? 'AppendReply' : `AppendReply for index ${m.match}`),
+    line: (m) =>
+      `AppendReply t${m.term}${m.match === 0 ? '' : ` match ${m.match}`}${m.refused === null ? '' : ` no match at ${m.refused.prevIndex}, try ${m.refused.hint}`}`,
+    fields({ term, match, refused }) {
+      const fields: MessageFields = [['Term', String(term)]];
+      if (match > 0) fields.push(['Matches and is synced up to', upTo(match)]);
+      if (refused !== null)
+        fields.push(['No match at', upTo(refused.prevIndex)], ['Last entry that may match', entryAt(refused.hint, refused.hintTerm)]);
+      return fields;
+    },
+    slot: (m) => m.match,
+  },
+  Appended: {
+    kind: 'phase2',
+    answers: true,
+    label: (m) => `Stored ${m.index}`,
+    line: (m) => `Appended ${m.index} t${m.term}`,
+    fields: (m) => [['Its own log is synced up to', upTo(m.index)]],
+    slot: (m) => m.index,
+  },
+  InstallSnapshot: {
+    kind: 'checkpoint',
+    answers: false,
+    label: (m) => `Snapshot ${m.snapshot.index}`,
+    name: (m) => `snapshot of index ${m.snapshot.index}`,
+    line: (m) => `InstallSnapshot t${m.term} ${m.snapshot.index} (${m.snapshot.bytes} bytes)`,
+    fields: snapshotFields,
+    slot: (m) => m.snapshot.index,
+  },
+  SnapshotSaved: {
+    kind: 'checkpoint',
+    answers: false,
+    label: (m) => `Snapshot ${m.snapshot.index} saved`,
+    line: (m) => `SnapshotSaved ${m.snapshot.index}`,
+    fields: snapshotFields,
+    slot: (m) => m.snapshot.index,
+  },
+};

@@ -1,0 +1,87 @@
+// Raft as the simulator runs it (`protocol.ts`). Its rules are in `raft/`.
+import { mix, type Digest } from '../../../base/digest.ts';
+import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
+import type { Entry } from '../../common/entry.ts';
+import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from '../algorithm/effects.ts';
+import type { RaftMessage } from '../algorithm/messages.ts';
+import type { RaftRecord } from '../algorithm/records.ts';
+import { recoverServer } from '../algorithm/recovery.ts';
+import { cloneServer, type Server } from '../algorithm/server.ts';
+import type { RaftSettings } from '../algorithm/settings.ts';
+import { step } from '../algorithm/step.ts';
+import type { Protocol } from '../../../core/sim/protocol.ts';
+import { clientMessageBytes, entryBytes, FRAME_BYTES } from '../../../core/sim/sizes.ts';
+
+/** Its types. */
+export interface Raft {
+  readonly node: Server;
+  readonly message: RaftMessage;
+  readonly note: RaftNote;
+  readonly record: RaftRecord;
+  readonly timer: RaftTimer;
+}
+
+const bytesOfAll = (entries: readonly { readonly entry: Entry }[]): number =>
+  entries.reduce((sum, e) => sum + entryBytes(e.entry), FRAME_BYTES);
+
+export class RaftRules implements Protocol<Raft> {
+  readonly name = 'raft';
+
+  recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): Server {
+    return recoverServer(id, settings, records, damage);
+  }
+
+  step(server: Server, input: RaftInput, now: Micros): readonly RaftEffect[] {
+    return step(server, input, now);
+  }
+
+  clone(server: Server): Server {
+    return cloneServer(server);
+  }
+
+  reign(server: Server): number {
+    return server.role === 'leader' ? server.term : 0;
+  }
+
+  membersBy(server: Server): { readonly members: readonly NodeId[]; readonly slot: Slot } {
+    const { members, index } = server.log.configurationAt(server.commitIndex);
+    return { members, slot: index };
+  }
+
+  mixNode(d: Digest, server: Server): void {
+    mix(d, server.term * 128 + server.votedFor);
+    mix(d, server.log.last() * 65_536 + server.commitIndex);
+    mix(d, server.machine.digest());
+  }
+
+  messageBytes(m: RaftMessage): number {
+    if (m.type === 'AppendEntries') return bytesOfAll(m.entries);
+    if (m.type === 'InstallSnapshot') return FRAME_BYTES + m.snapshot.bytes;
+    return m.type === 'Request' || m.type === 'Reply' ? clientMessageBytes(m) : FRAME_BYTES;
+  }
+
+  recordBytes(r: RaftRecord): number {
+    if (r.type === 'snapshot') return FRAME_BYTES + r.snapshot.bytes;
+    return r.type === 'append' ? bytesOfAll([r]) : FRAME_BYTES;
+  }
+
+  isOwnCheckpoint(m: RaftMessage): boolean {
+    return m.type === 'SnapshotSaved';
+  }
+
+  checkpointIn(r: RaftRecord): Slot {
+    return r.type === 'snapshot' ? r.snapshot.index : 0;
+  }
+
+  // Entries up to the index, older terms and snapshots: the new one carries term and vote.
+  isCovered(r: RaftRecord, index: Slot): boolean {
+    return r.type === 'append' ? r.index <= index : r.type !== 'identity';
+  }
+
+  sessionsIn(r: RaftRecord): readonly SessionId[] {
+    if (r.type === 'snapshot') return r.snapshot.state.sessions.map(([session]) => session);
+    return r.type === 'append' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
+  }
+}
+
+export const RAFT = new RaftRules();

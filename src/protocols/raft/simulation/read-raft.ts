@@ -1,0 +1,94 @@
+// A server of Raft, read from outside (`reader.ts`). This file says what in Raft corresponds to what in Multi-Paxos.
+import { NO_BALLOT, termBallot } from '../../paxos/algorithm/ballot.ts';
+import type { Note } from '../../paxos/algorithm/effects.ts';
+import { isVoter, votersOf } from '../algorithm/configuration.ts';
+import type { RaftNote } from '../algorithm/effects.ts';
+import { leaseUntil } from '../algorithm/leases.ts';
+import type { Raft } from './raft.ts';
+import type { Reader } from '../../../core/sim/reader.ts';
+
+export const RAFT_READER: Reader<Raft> = {
+  ballot: (s) => termBallot(s.term),
+  promised: (s) => termBallot(s.term),
+  vote(s, index) {
+    const held = s.log.get(index);
+    return held && { ballot: termBallot(held.term), entry: held.entry };
+  },
+  chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
+  voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: termBallot(r.term), entry: r.entry } : null),
+  open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
+  queued: (s) => s.leadership?.queue.length ?? 0,
+  members: (s) => votersOf(s.log.configuration()),
+  membership(s) {
+    const latest = s.log.configuration();
+    if (s.removedAt !== null && latest.index <= s.removedAt) return 'removed';
+    if (isVoter(latest, s.id)) return 'member';
+    const wasVoter = latest.index > s.log.floor && isVoter(s.log.configurationAt(latest.index - 1), s.id);
+    return wasVoter || s.settings.members.includes(s.id) ? 'removed' : 'learner';
+  },
+  checkpoint: (s) => s.snapshot,
+  leaseUntil: (s, now) => (s.leadership === null ? 0 : leaseUntil(s, s.leadership, now)),
+  common(record) {
+    const each = record.notes.map((n) => correspondingTo(n, record.notes));
+    return { ...record, notes: each.flat(), noteActors: record.noteActors?.flatMap((by, i) => each[i]!.map(() => by)) ?? null };
+  },
+};
+
+/** `all`: the notes of the same event. A ballot that Raft's note does not name is `NO_BALLOT`. */
+function correspondingTo(n: RaftNote, all: readonly RaftNote[]): readonly Note[] {
+  const ballot = 'term' in n ? termBallot(n.term) : NO_BALLOT;
+  switch (n.kind) {
+    case 'restart':
+      return [{ kind: 'recover', replayed: n.replayed, promised: ballot, applied: n.applied, damage: n.damage }];
+    case 'start-election':
+      return n.pre ? [] : [{ kind: 'candidate', ballot, firstSlot: 0, why: n.why === 'timeout' ? 'timeout' : 'asked' }];
+    case 'ballot':
+      if (n.pre) return [];
+      return [
+        n.granted
+          ? { kind: 'promise', ballot, previous: NO_BALLOT, votes: 0 }
+          : { kind: 'refuse', what: 'Prepare', ballot, promised: NO_BALLOT },
+      ];
+    case 'voted':
+      return n.pre ? [] : [{ kind: 'promised', ballot, by: n.by, count: n.count, needed: n.needed }];
+    case 'lead':
+      return [{ kind: 'lead', ballot, quorum: n.quorum }];
+    case 'resign':
+      if (n.why === 'removed') return [{ kind: 'membership', stage: 'handed-over', members: [] }];
+      return [{ kind: 'step-down', ballot, seen: NO_BALLOT, was: 'leader', why: n.why === 'no-quorum' ? n.why : 'higher-ballot' }];
+    case 'hear':
+      return [{ kind: 'follow', leader: n.leader, ballot }];
+    case 'append': {
+      const held = { slot: n.index, ballot, entry: n.entry };
+      const vote: Note = { kind: 'vote', ...held, again: false };
+      return n.why === 'copied' ? [vote] : [{ kind: 'propose', ...held, why: n.why === 'first' ? 'filled' : 'new' }, vote];
+    }
+    case 'mismatch':
+      return [{ kind: 'refuse', what: 'Accept', ballot, promised: NO_BALLOT, slot: n.prevIndex + 1 }];
+    case 'resend':
+      return [{ kind: 'resend', what: 'Accept', slots: [n.from], to: [n.to] }];
+    // RC3: the log has no gaps, so an entry is applied at the event at which the server learns that it is committed.
+    case 'apply': {
+      const { slot, entry } = n;
+      const how = all.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';
+      const notes: Note[] = [{ kind: 'chosen', slot, ballot, entry, how }, n];
+      if (entry.type === 'configuration' && entry.old === undefined)
+        notes.push({ kind: 'configuration', slot, from: slot, members: entry.members });
+      return notes;
+    }
+    case 'install':
+      return [{ ...n, members: [] }];
+    case 'change':
+      return n.stage === 'removed' ? [{ kind: 'membership', stage: 'removed', members: n.members }] : [];
+    case 'read':
+      return [{ ...n, mode: 'quorum', behind: 0 }];
+    case 'checkpoint':
+    case 'truncate':
+    case 'offer':
+    case 'queue':
+    case 'known':
+      return [n];
+    default:
+      return [];
+  }
+}

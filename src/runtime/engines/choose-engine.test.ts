@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { makeWorld } from '../../api/index.ts';
+import { LESSONS } from '../../features/lessons/model/index.ts';
+import { lastStops, scenarioAt } from '../../features/lessons/model/script.ts';
+import { READY_ASSIGNMENTS } from '../../features/homework/model/assignments.ts';
+import { readChallenge } from '../../core/scenario/challenge.ts';
+import { withEngine } from '../../core/scenario/engine-line.ts';
+import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { WORLDS } from '../../core/scenario/worlds.ts';
+import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { chooseEngine, violatesWithAllRulesOn } from './choose-engine.ts';
+import { loadEngine } from './load.ts';
+import { NEEDS_ENGINE_3, STALE_READ } from './testing.ts';
+
+/** The chosen engine, or the error. */
+async function chosen(...texts: string[]): Promise<number | string> {
+  const choice = await chooseEngine(texts);
+  return choice.ok ? choice.value.engine : choice.error;
+}
+
+describe('a text that names its engine', () => {
+  it.each([3, ENGINE_VERSION])('runs on engine %i without a notice', async (engine) =>
+    expect(await chooseEngine([`engine ${engine}\nrun until leader`])).toMatchObject({ value: { engine, notice: null } }),
+  );
+
+  it('never falls back', async () => expect(await chosen(withEngine(NEEDS_ENGINE_3))).toMatch(/^Line 7: .* did not come/));
+
+  it('gets errors with its own line numbers', async () =>
+    expect(await chosen('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
+
+  it('is refused if the engine is unknown, before any newer syntax is reported', async () => {
+    expect(await chosen('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3 or .* Update Synod/);
+    expect(await chosen('engine 2')).toMatch(/^Engine 2 is unknown/);
+  });
+
+  it.each([
+    'engine 3\nrun 1ms',
+    'engine 3\r\ncluster 3 seed=8 clients=1\r\nrun 1ms',
+    '{"format":"synod-scenario","version":1,"engine":3,"steps":[{"comment":"first"},{"runUntil":"leader"}]}',
+  ])('takes another seed: %j', async (text) =>
+    expect(await chooseEngine([text], { seed: 77 })).toMatchObject({
+      value: { engine: 3, runs: [{ course: { header: { config: { seed: 77 } } } }] },
+    }),
+  );
+
+  it('is never run on another engine by the library', () => {
+    expect(makeWorld(withEngine('run until leader')).is('leader')).toBe(true);
+    expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(`found engine 3; only engine ${ENGINE_VERSION}`);
+    expect(() => makeWorld().do('engine 99')).toThrow('found engine 99');
+  });
+});
+
+describe('the lax parser of engine 3', () => {
+  const start = 'cluster 3 exact\ntimeout n1\nrun until leader n1\ncommand x=1 to n1\nrun until proposal 1\n';
+
+  it.each(['drop Accept 2 1', 'drop Accept please x=1'])('never sees the half-read line %j', async (line) => {
+    expect((await loadEngine(3)).traces.walk({ name: '', text: start + line }).end).toBeGreaterThan(0);
+    expect(await chosen(start + line)).toMatch(/^Line 6: found/);
+    expect(await chosen(withEngine(start + line, 3))).toMatch(/^Line 7: found/);
+  });
+
+  it('gets newer spellings in the form that it understands', async () => {
+    const choice = await chooseEngine([`engine 3\n${start}drop Accept 1 n1 -> n3`]);
+    expect(choice.ok).toBe(true);
+    expect(await chooseEngine([`engine 3\n${start}drop Accept 1 from n1 to n3`])).toEqual(choice);
+  });
+
+  it.each(['drop Accept 1..2', 'run until sent Accept del x or applied 1'])('is not given %j, which has no such form', async (line) =>
+    expect(await chosen(`engine 3\n${start}${line}`)).toMatch(/^Line 7: .* engine 3 supports neither/),
+  );
+});
+
+describe('the fallback', () => {
+  it('is used only if the current engine cannot finish, and gives the reason', async () => {
+    expect(await chooseEngine(['run until leader'])).toMatchObject({ value: { engine: ENGINE_VERSION, notice: null } });
+    expect(await chooseEngine([NEEDS_ENGINE_3])).toMatchObject({
+      value: { engine: 3, notice: expect.stringMatching(/^Running on engine 3, .* Line 6: “candidacy n2” did not come/) },
+    });
+  });
+
+  it('reports the error of the current engine if no engine finishes', async () => {
+    const text = `${NEEDS_ENGINE_3}expect chosen 999`;
+    expect(await chooseEngine([text])).toEqual(openScenario(text));
+  });
+
+  it('uses one engine for all runs of a lesson', async () => {
+    expect(await chosen('run until leader', NEEDS_ENGINE_3)).toBe(3);
+    expect(await chosen('cluster 3 protocol=raft', NEEDS_ENGINE_3)).toMatch(/did not come/);
+  });
+
+  it('does not produce a violation with all rules on', async () => {
+    const text = STALE_READ.onlyOnEngine3;
+    expect(await chosen(withEngine(text, 3))).toBe(3);
+    expect(await chosen(text.replace(/run 20ms\n$/, ''))).toBe(3);
+    expect(await chosen(text)).toMatch(/did not come within 30ms, up to [\d.]+ ms\.$/);
+  });
+
+  it('does not hide a violation with all rules on', async () => {
+    const text = STALE_READ.onlyOnEngine4;
+    expect(await chosen(withEngine(text, 3))).toBe(3);
+    expect(await chosen(text)).toMatch(/does not hold .* violates I10 with all rules on/);
+  });
+
+  it('counts an unsafe setting as a rule that is off only from the moment when it is set', () => {
+    const journal = [{ event: 10, at: 0, input: { kind: 'set', field: 'syncPolicy', value: 'early' } }] as const;
+    const run = { header: { config: DEFAULT_CONFIG }, journal };
+    expect([5, 15].map((event) => violatesWithAllRulesOn(run, { event }))).toEqual([true, false]);
+  });
+
+  it('is not needed by any built-in world, assignment or lesson', async () => {
+    const starts = READY_ASSIGNMENTS.flatMap(({ id, text }) => {
+      const read = readChallenge(text, id);
+      if (!read.ok) throw new Error(read.error);
+      return read.value.from.kind === 'below' ? [read.value.from.text] : [];
+    });
+    const runs = LESSONS.flatMap((lesson) => lastStops(lesson).map((stop) => scenarioAt(lesson, stop)));
+    for (const text of [...WORLDS.map((w) => w.text), ...starts, ...runs]) expect(await chosen(text), text).toBe(ENGINE_VERSION);
+  });
+});

@@ -1,0 +1,81 @@
+// Opens about a thousand hostile trace files. Each is either refused with its location and cause, or opened as a valid run.
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Moment } from '../../core/history/moment.ts';
+import { expensiveFiles, malformedFiles, type HostileFile } from '../../core/trace/hostile-testing.ts';
+import { Page } from './testing.ts';
+
+/** The events that one digest confirms, plus the events executed to reach them. */
+const MAX_EVENTS = 45_000;
+/** These files have no digests, so all the events that they claim are executed. */
+const UNCONFIRMED = /^a (tip of 1000000|hundred branches)\b/;
+/** Files that are still valid: only text or an insignificant line order changed, or the branches are short enough to execute. */
+const MAY_OPEN =
+  /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
+
+/** Returns the error message, or null if the file opened. */
+async function tryToOpen(page: Page, { name, text }: HostileFile): Promise<string | null> {
+  try {
+    await page.ask('open-trace', { name, text });
+    return null;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+/** A spy would retain the arguments of millions of calls. */
+function countSteps(): { steps: number } {
+  const counter = { steps: 0 };
+  const { step } = Moment.prototype;
+  Moment.prototype.step = function (journal) {
+    counter.steps++;
+    return step.call(this, journal);
+  };
+  onTestFinished(() => void (Moment.prototype.step = step));
+  return counter;
+}
+
+async function pageWithRun(): Promise<Page> {
+  const page = await Page.open();
+  await page.ask('play', { speed: 1 });
+  await page.pass(500);
+  await page.ask('seek', { event: 60 });
+  await page.ask('input', { input: { kind: 'crash', node: 1 } });
+  await page.ask('step', { unit: 'message', direction: 1 });
+  await page.ask('about', { title: 'A run', author: 'Ada', notes: 'First.\nThen.' });
+  await page.ask('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 40, title: 'Here', text: 'Look.' } });
+  return page;
+}
+
+/** Opens each file that is derived from a valid trace, and returns how many were refused. */
+async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise<number> {
+  const page = await pageWithRun();
+  const counter = countSteps();
+  let refused = 0;
+  let before = await page.ask('digest');
+  for (const file of derive((await page.ask('save')).text)) {
+    const { name } = file;
+    counter.steps = 0;
+    const message = await tryToOpen(page, file);
+    expect(counter.steps, name).toBeLessThanOrEqual(UNCONFIRMED.test(name) ? 1_050_000 : MAX_EVENTS);
+    if (message === null) {
+      expect(name).toMatch(MAY_OPEN);
+      before = await page.ask('digest');
+      continue;
+    }
+    refused++;
+    expect(message, name).toMatch(/^(Line \d+|The file|[^:]{1,60}: )[^]*([Ee]xpected|ends too soon)[^]*\.$/);
+    expect(message.length, name).toBeLessThan(600);
+    expect(await page.ask('digest'), name).toEqual(before);
+  }
+  return refused;
+}
+
+describe('hostile files are refused in one short sentence, after bounded work, and leave the open run unchanged', () => {
+  it('malformed files', async () => {
+    expect(await openAll(malformedFiles)).toBeGreaterThan(900);
+  });
+
+  it('huge files and endless runs', { tags: ['soak'] }, async () => {
+    expect(await openAll(expensiveFiles)).toBeGreaterThan(15);
+  });
+});

@@ -1,0 +1,28 @@
+// A history that was found elsewhere becomes a branch of the run, and is shown from where it leaves it.
+import { graft } from '../../core/history/restore.ts';
+import { leaves } from '../../core/history/branches.ts';
+import { changing, must } from './handler-context.ts';
+import type { Handler } from './host.ts';
+import { mayChange } from './live-run.ts';
+import { branchesChanged } from './on-acts.ts';
+import { Refused } from './refused.ts';
+
+/** Executed up to `tip`; what the run was stays as it is. */
+export const addBranch: Handler<'add-branch'> = (context, { branch, event, name, journal, tip }) =>
+  changing(context, async (run) => {
+    mayChange(run);
+    const { timeline: t } = run;
+    const from = t.branches.get(branch);
+    if (from === undefined || from.tipEvent < event) throw new Refused('The moment that this begins from is not there any more.');
+    await context.pump.pause();
+    const id = t.branches.next;
+    const made = { id, name: t.branches.unused(name), parent: leaves(from, event).id, forkEvent: event, tip };
+    const pruned = { branches: [made], journal: new Map([[id, journal]]), bookmarks: [] };
+    must(await context.queue.drive(graft(t, pruned)));
+    run.recorder.branchesBack(pruned);
+    must(t.switchTo(id));
+    t.seek(event);
+    context.playhead.set(t.shown.at);
+    await branchesChanged(run);
+    return { branch: id };
+  });

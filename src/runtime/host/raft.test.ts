@@ -1,0 +1,173 @@
+// A run of Raft is a run like any other: told in its own words, drawn, stored, saved, exported, and compared with Multi-Paxos.
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { Result } from '../../base/result.ts';
+import { readMoment, writeMoment } from '../../core/history/snapshot.ts';
+import { Timeline } from '../../core/history/timeline.ts';
+import { leadingNode } from '../../core/scenario/facts.ts';
+import type { ProtocolName } from '../../core/sim/config.ts';
+import { runSeed, SEARCH_DEFAULTS } from '../../core/search/run-seed.ts';
+import { readRow, storeRow } from '../storage/rows.ts';
+import type { Course } from '../../core/trace/exports/executed.ts';
+import { exportCourse } from '../../core/trace/exports/exports.ts';
+import { EXPORTS, whyNotExported } from '../../core/trace/exports/formats.ts';
+import { marksOf } from '../../core/narration/marks.ts';
+import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
+import { stageText } from '../../core/view/stage-text.ts';
+import { tellStory } from '../../features/what-if/model/tell.ts';
+import { whatIf } from '../../features/what-if/model/what-if.ts';
+import { tracedRun } from './follow-trace.ts';
+import { durableRows } from './mirror.ts';
+import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { frameOf } from './sender.ts';
+import { inWords } from './words.ts';
+
+const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?|acceptors?|Phase|Copy at|undefined|NaN)\b/i;
+const SPEC = readFileSync(new URL('../../protocols/raft/SPEC.md', import.meta.url), 'utf8');
+const VIEW = { firstSlot: null, slots: 12 };
+
+function value<T>(result: Result<T>): T {
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}
+
+function finish<T>(work: Generator<unknown, T>): T {
+  for (;;) {
+    const piece = work.next();
+    if (piece.done === true) return piece.value;
+  }
+}
+
+function courseFrom(text: string): Course {
+  const { header, journal, startEvent } = value(openScenario(text));
+  return { header, journal, events: startEvent };
+}
+
+function played({ header, journal, events }: Course, see: (t: Timeline) => void = () => undefined): Timeline {
+  const t = new Timeline(header, journal);
+  while (t.tipEvent < events && t.forward() !== null) see(t);
+  return t;
+}
+
+const RANDOM = Array.from({ length: 25 }, (_, i) => runSeed(i + 1, { ...SEARCH_DEFAULTS, protocol: 'raft' }));
+
+describe('random runs of Raft', () => {
+  it('are told and drawn in the words of Raft, by its rules', { tags: ['slow'] }, () => {
+    const foreign = new Set<string>();
+    const rules = new Set<string>();
+    for (const run of RANDOM)
+      played(run, (t) => {
+        const record = t.live.record!;
+        const said = inWords(record, t.live);
+        for (const rule of said.rules) rules.add(rule);
+        const marks = marksOf(record, t.live.world).filter((m) => m.kind !== 'input');
+        const shown = record.number % 40 === 0 ? stageText(frameOf(t, VIEW)) : [];
+        for (const text of [said.text, said.causeText, ...marks.map((m) => m.text), ...shown])
+          if (PAXOS_WORDS.test(text)) foreign.add(text);
+      });
+    expect([...foreign].slice(0, 8)).toEqual([]);
+    expect([...rules].filter((rule) => !SPEC.includes(`**${rule}**`))).toEqual([]);
+    expect(rules.size).toBeGreaterThan(20);
+  });
+
+  it('have rows, moments and traces that are read back as they were written', { tags: ['slow'] }, () => {
+    for (const run of RANDOM) {
+      const t = played(run);
+      expect(t.live.world.digest()).toBe(run.digest);
+      const disks = durableRows(t.live.world);
+      for (const row of disks.flat()) expect(readRow(storeRow(0, 0, row))).toEqual({ row, why: null });
+      const both = [t.live.clone(), readMoment(writeMoment(t.live))];
+      for (const moment of both) for (let i = 0; i < 100; i++) moment.step(run.journal);
+      expect(both[1]!.world.digest()).toBe(both[0]!.world.digest());
+      // A run that begins with these disks, as after a lost journal.
+      const next = played({ header: { config: run.header.config, disks }, journal: [], events: 300 });
+      expect(next.violation).toBeNull();
+      const { run: saved, digests } = tracedRun(next);
+      expect(value(readTrace(writeTrace(saved, digests))).run.header).toEqual(saved.header);
+    }
+  });
+
+  it('are exported in every format that is not defined by ballots', () => {
+    const run = RANDOM[0]!;
+    const refused = EXPORTS.filter(({ id }) => whyNotExported(id, run.header.config) !== null);
+    expect(refused.map((f) => f.id)).toEqual(['events', 'itf']);
+    for (const { id } of EXPORTS.filter((f) => !refused.includes(f))) {
+      const text = [...exportCourse(run, id)].map((part) => part.text).join('');
+      expect(text.length).toBeGreaterThan(100);
+      expect(text).not.toMatch(/undefined|NaN/);
+    }
+  });
+});
+
+describe('the log of Raft in a frame', () => {
+  const BEGIN = 'cluster 3 exact protocol=raft\ntimeout n1\nrun until applied 1 everywhere\ncommand x=1 to n1\nrun until stored 2 on n2';
+  const cells = (more: string) => {
+    const { log } = frameOf(played(courseFrom(`${BEGIN}\n${more}`)), VIEW);
+    return [log.truth[1]!.state, log.rows[1]!.cells[1]!.state];
+  };
+
+  it('tells written from synced from committed', () => {
+    expect(cells('')).toEqual(['empty', 'written']);
+    expect(cells('run until sync n2')).toEqual(['empty', 'voted']);
+    expect(cells('run until committed 2')).toEqual(['applied', 'voted']);
+  });
+
+  it('shows only the disk of a server that is down', () => {
+    expect(cells('run until applied 2 everywhere\ncrash n2')).toEqual(['applied', 'voted']);
+    expect(cells('run until applied 2 everywhere\ncrash n2\nlose-disk n2')).toEqual(['applied', 'empty']);
+  });
+});
+
+describe('what belongs to the other protocol', () => {
+  it('is refused in a scenario', () => {
+    expect(openScenario('cluster 3 protocol=raft break=own-value')).toMatchObject({ error: expect.stringContaining('a switch of raft') });
+    expect(openScenario('cluster 3 break=any-log')).toMatchObject({ error: expect.stringContaining('a switch of multi-paxos') });
+  });
+
+  it.each([
+    [{ type: 'promise', ballot: { round: 1, node: 1 }, commitIndex: 0 }, 'expected one that Raft writes'],
+    [{ type: 'append', index: 900_000_000, term: 1, entry: { type: 'noop' } }, 'gap'],
+  ] as const)('is refused on a disk: %j', (record, why) => {
+    const { run, digests } = tracedRun(played(courseFrom('cluster 1 protocol=raft')));
+    const header = { ...run.header, disks: [[{ lsn: 2, record }]] };
+    expect(readTrace(writeTrace({ ...run, header }, digests))).toMatchObject({ error: expect.stringContaining(why) });
+  });
+});
+
+describe('one story on both protocols', () => {
+  const compared = (course: Course, protocol: ProtocolName) =>
+    value(finish(whatIf({ course, story: finish(tellStory(course)), change: { protocol }, from: 0, whens: new Map() })));
+
+  it.each([
+    ['multi-paxos', 'raft'],
+    ['raft', 'multi-paxos'],
+  ] as const)('from %s to %s: the same command, crash and cut, at the same times', (here, there) => {
+    const text = `cluster 5 protocol=${here} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
+    const course = courseFrom(text);
+    const { retold, sides, verdict } = compared(course, there);
+    const acts = (journal: Course['journal']) => journal.map((e) => [e.at, e.input.kind]);
+    expect(acts(retold.journal)).toEqual(acts(course.journal));
+    const worlds = sides.map((side) => side.timeline.live.world);
+    expect(worlds.map((w) => w.rules.name)).toEqual([here, there]);
+    for (const w of worlds) expect(leadingNode(w)!.node.machine.contents()).toContainEqual(['q', '7', 1]);
+    const found = worlds.map((w) => ({ answered: w.sessions.reduce((sum, s) => sum + s.acknowledged, 0), elections: 2 }));
+    expect(verdict[0]).toMatchObject({ kind: 'protocols', found });
+  });
+
+  it('drops the message that does the same job, and says where there is none', () => {
+    const text =
+      'cluster 3 exact\ntimeout n1\nrun 200ms\ncommand x=1\nrun until proposal 1\ndrop Accept n1 -> n2\nrun until sent Heartbeat\ndrop Heartbeat';
+    const { retold, sides, verdict } = compared(courseFrom(text), 'raft');
+    const { event } = retold.journal.find((e) => e.input.kind === 'drop')!;
+    const dropped = { flight: { to: 2, message: { type: 'AppendEntries', prevIndex: 1, entries: [{ term: 1 }] } } };
+    expect(sides[1].timeline.momentAt(event + 1).record!.worldNotes).toMatchObject([dropped]);
+    expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
+  });
+
+  it('tells random stories of Raft on Multi-Paxos, where every check holds', { tags: ['slow'] }, () => {
+    for (const run of RANDOM.slice(0, 6)) {
+      const { retold, sides } = compared(run, 'multi-paxos');
+      expect([retold.ends, sides[1].timeline.violation]).toEqual([null, null]);
+    }
+  });
+});

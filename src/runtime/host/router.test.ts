@@ -1,0 +1,168 @@
+// A Synod whose engine works differently, with runs of the last frozen one: resumed from the store, opened from a file, gone on with, and left again.
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { FROZEN_VERSIONS } from '../engines/load.ts';
+import { KEEP_EVERY } from '../../core/history/keyframes.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { inLaterSynod } from './later-testing.ts';
+import type { Page } from './testing.ts';
+import { Device, SCENARIO } from './testing.ts';
+
+const FROZEN = FROZEN_VERSIONS.at(-1)!;
+const trace = readFileSync(new URL(`../../tools/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');
+const digestsIn = (text: string): string[] => [...text.matchAll(/"digest":"(\w+)"/g)].map((m) => m[1]!);
+const versionIn = (text: string): number => Number(/"version":(\d+)/.exec(text)![1]);
+const engineIn = (text: string): number => Number(/"engine":(\d+)/.exec(text)![1]);
+
+const load = async () => ({
+  Page: (await import('./testing.ts')).Page,
+  makeRouter: (await import('./router.ts')).makeRouter,
+  rescued: (await import('../../features/runs/job/rescue-run.ts')).rescued,
+});
+// Where today’s engine is the frozen one still, a later Synod.
+const isFrozen = FROZEN === ENGINE_VERSION;
+const later = await (isFrozen ? inLaterSynod(load) : load());
+const ENGINE = isFrozen ? ENGINE_VERSION + 1 : ENGINE_VERSION;
+
+const openLater = (device = new Device(), start = {}): Promise<Page> =>
+  later.Page.open(device, start, later.makeRouter) as unknown as Promise<Page>;
+
+it.each([
+  ['today’s engine', SCENARIO],
+  ['an earlier engine', trace],
+])('with %s, a reply comes after what its request changed, also to a page that does not paint', async (_, text) => {
+  const page = await openLater();
+  page.paints = false;
+  const before = page.run.id;
+  await page.ask('open-trace', { name: 'a.synod', text });
+  expect(page.run.id).not.toBe(before);
+  const { tipEvent } = page.run;
+  for (const steps of [1, 2, 3]) {
+    await page.ask('step', { unit: 'event', direction: 1 });
+    expect([page.frame.frame.event, page.run.tipEvent]).toEqual([tipEvent + steps, tipEvent + steps]);
+  }
+  await page.ask('play', { speed: 1 });
+  expect(page.frame.playing).toBe(true);
+  await page.pass(300);
+  await page.ask('pause');
+  expect([page.frame.playing, page.frame.frame.event]).toEqual([false, (await page.ask('digest')).event]);
+  await page.ask('seek', { event: 2 });
+  expect(page.frame.frame.event).toBe(2);
+});
+
+describe('a run of an earlier engine', () => {
+  it('that is stored is resumed as it was, goes on, and is found again', async () => {
+    const page = await openLater();
+    await page.ask('open-trace', { name: 'a.synod', text: trace });
+    await page.ask('play', { speed: 1 });
+    await page.pass(300);
+    await page.ask('pause');
+    const digest = await page.ask('digest');
+    page.kill();
+    const again = await openLater(page.device);
+    expect(await again.ask('digest')).toEqual(digest);
+    expect(again.notices).toEqual([]);
+    await again.ask('input', { input: { kind: 'crash', node: 1 } });
+    await again.ask('play', { speed: 1 });
+    await again.pass(300);
+    await again.ask('pause');
+    const further = await again.ask('digest');
+    expect([further.disksMatchStore, further.event > digest.event]).toEqual([true, true]);
+    again.kill();
+    expect(await (await openLater(page.device)).ask('digest')).toEqual(further);
+  });
+
+  it('that is long opens at its latest kept moment', { tags: ['slow'] }, async () => {
+    const page = await openLater();
+    await page.ask('open-trace', { name: 'a.synod', text: trace });
+    await page.ask('run-until', { condition: 'violation', speed: null });
+    const digest = await page.ask('digest');
+    page.kill();
+    const written = vi.spyOn(page.device.latest.moments, 'write');
+    const warned = vi.spyOn(console, 'warn');
+    expect(page.device.latest.moments.moments.size).toBe(1);
+    expect(await (await openLater(page.device)).ask('digest')).toEqual(digest);
+    // Executed from its beginning, it would keep that moment again.
+    expect([written.mock.calls.length, warned.mock.calls]).toEqual([0, []]);
+    vi.restoreAllMocks();
+  });
+
+  it('that a file brings opens whole, and is saved as what it is; a new run is of today’s engine', async () => {
+    const page = await openLater();
+    expect(engineIn((await page.ask('save')).text)).toBe(ENGINE);
+    const { session } = page.run;
+    await page.ask('view', { firstSlot: null, slots: 5 });
+    await page.ask('speed', { speed: 0.25 });
+    expect(await page.ask('open-trace', { name: 'a.synod', text: trace })).toEqual({ note: null });
+    expect(page.run.title).toBe('world leader-dies');
+    expect([page.frame.speed, page.frame.frame.log.count]).toEqual([0.25, 5]);
+    expect(page.run.session).not.toBe(session);
+    const { text } = await page.ask('save');
+    expect(engineIn(text)).toBe(FROZEN);
+    expect(digestsIn(text).at(-1)).toBe(digestsIn(trace).at(-1));
+    // Far enough for moments of it to be kept, if it were a run of today’s engine.
+    await page.ask('play', { speed: 1000 });
+    while (page.run.tipEvent < KEEP_EVERY) await page.pass(50);
+    await page.ask('pause');
+    expect((await page.ask('digest')).disksMatchStore).toBe(true);
+    await page.ask('open-scenario', { title: 'New', scenario: SCENARIO });
+    expect([page.run.title, engineIn((await page.ask('save')).text)]).toEqual(['New', ENGINE]);
+    expect((await page.ask('digest')).disksMatchStore).toBe(true);
+  });
+
+  it('that is kept beside others is saved and opened again by its own engine', async () => {
+    const page = await openLater();
+    await page.ask('open-trace', { name: 'a.synod', text: trace });
+    const [{ id, digest }, saved] = [{ id: page.run.id, digest: await page.ask('digest') }, (await page.ask('save')).text];
+    await page.ask('open-scenario', { title: 'New', scenario: SCENARIO });
+    expect((await page.ask('runs')).map((r) => r.title)).toEqual(['New', 'world leader-dies', 'A cluster']);
+    expect((await page.ask('save-run', { run: id })).text).toBe(saved);
+    expect(page.run.title).toBe('New');
+    await page.ask('open-run', { run: id });
+    expect([page.run.title, await page.ask('digest')]).toEqual(['world leader-dies', digest]);
+  });
+
+  it('that does not open any more is still written to a file of its own engine', async () => {
+    const page = await openLater();
+    await page.ask('open-trace', { name: 'a.synod', text: trace });
+    const digest = await page.ask('digest');
+    page.kill();
+    const file = await later.rescued(page.device.latest.platform());
+    if ('error' in file) throw new Error(file.error);
+    expect([engineIn(file.text), versionIn(file.text)]).toEqual([FROZEN, versionIn(trace)]);
+    const again = await openLater();
+    await again.ask('open-trace', file);
+    expect(await again.ask('digest')).toEqual(digest);
+  });
+
+  it('is moved to today’s engine as a run of its own, and stays as it was', async () => {
+    const page = await openLater();
+    await page.ask('open-trace', { name: 'a.synod', text: trace });
+    const { id } = page.run;
+    const { says } = await page.ask('move-run');
+    expect(says).toMatch(new RegExp(`^On engine ${ENGINE} `));
+    expect([page.run.id === id, engineIn((await page.ask('save')).text)]).toEqual([false, ENGINE]);
+    expect((await page.ask('runs')).map((r) => r.title)).toEqual(['world leader-dies', 'world leader-dies', 'A cluster']);
+    await expect(page.ask('move-run')).rejects.toThrow(/today’s engine already/);
+  });
+
+  it('that cannot be opened changes nothing', async () => {
+    const page = await openLater();
+    const digest = await page.ask('digest');
+    const half = trace.slice(0, trace.length / 2);
+    const opening = page.ask('open-trace', { name: 'half.synod', text: half });
+    const meanwhile = page.ask('step', { unit: 'event', direction: 1 });
+    await expect(opening).rejects.toThrow(/^Line \d+.*expected/);
+    await meanwhile;
+    const { event, disksMatchStore } = await page.ask('digest');
+    expect([event, disksMatchStore, page.run.title]).toEqual([digest.event + 1, true, 'A cluster']);
+  });
+
+  it('says what its engine cannot do', async () => {
+    const page = await openLater(new Device(), {
+      fallback: { title: '', scenario: SCENARIO, trace: { name: 'a', text: trace, event: null } },
+    });
+    expect(engineIn((await page.ask('save')).text)).toBe(FROZEN);
+    await expect(page.ask('fly' as 'pause')).rejects.toThrow(/goes on with engine \d+, which cannot do that\. Move it to today’s engine/);
+  });
+});

@@ -1,0 +1,164 @@
+// What the page is told without asking: frames, the run as a whole, notices. While the run plays, the next frame is made when the page has painted
+// the last, so that a slow page gets fewer frames and never old ones. A message leaves when everything that it tells of is stored.
+import type { Micros } from '../../base/units.ts';
+import { figuresOf } from '../../core/metrics/figures.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { Frame } from '../../core/view/frame.ts';
+import { projectFrame, type LogView } from '../../core/view/project-frame.ts';
+import { branchFrame } from './branch-frame.ts';
+import type { LiveRun } from './live-run.ts';
+import type { Playhead } from './playhead.ts';
+import type { FromWorker, Notice, OpeningProgress, RunFrame } from './protocol.ts';
+import { inWords } from './words.ts';
+
+/** While it plays, the run as a whole is told at most every so often. */
+const RUN_EVERY_MILLIS = 200;
+const BEGINNING = 'Nothing has happened yet.';
+
+interface SenderDeps {
+  readonly post: (message: FromWorker) => void;
+  readonly now: () => number;
+  readonly failed: (error: unknown) => void;
+}
+
+export class Sender {
+  /** Which slots the log grid shows. */
+  view: LogView = { firstSlot: null, slots: 16 };
+  private readonly deps: SenderDeps;
+  private readonly playhead: Playhead;
+  private run: LiveRun | null = null;
+  private frameDue = false;
+  private unpainted = false;
+  /** Messages wait for the store. */
+  private waiting: Promise<void> | null = null;
+  /** The last frame that left says that the run plays. */
+  private sentPlaying = false;
+  private runDue = false;
+  private runSentAt = Number.NEGATIVE_INFINITY;
+  private openingSentAt = Number.NEGATIVE_INFINITY;
+
+  constructor(deps: SenderDeps, playhead: Playhead) {
+    this.deps = deps;
+    this.playhead = playhead;
+  }
+
+  /** The run to tell of. */
+  show(run: LiveRun): void {
+    this.run = run;
+  }
+
+  notice(notice: Notice): void {
+    this.deps.post({ type: 'notice', notice });
+  }
+
+  /** How far a file is executed that is being opened. Said now and then. */
+  opening(progress: OpeningProgress): void {
+    const tick = this.deps.now();
+    if (tick - this.openingSentAt < RUN_EVERY_MILLIS) return;
+    this.openingSentAt = tick;
+    this.deps.post({ type: 'opening', progress });
+  }
+
+  opened(): void {
+    this.deps.post({ type: 'opening', progress: null });
+  }
+
+  /** The shown moment, the playhead's course, or what is looked at has changed; `whole`: the run as a whole as well. */
+  changed(whole: boolean): void {
+    this.frameDue = true;
+    this.runDue ||= whole;
+  }
+
+  painted(): void {
+    this.unpainted = false;
+    this.flush(false);
+  }
+
+  /** Resolves when the page has been sent the present state, whether it paints or not. Frames of a run that keeps playing are not hurried. */
+  async catchUp(): Promise<void> {
+    const keepsPlaying = (): boolean => this.sentPlaying && this.playhead.playing;
+    while (this.waiting !== null && !keepsPlaying()) await this.waiting;
+    if (this.frameDue && !keepsPlaying()) this.unpainted = false;
+    this.flush(true);
+    if (!keepsPlaying()) await this.waiting;
+  }
+
+  /** Sends what is due and may be sent. `now`: the run as a whole at once, too. */
+  flush(now: boolean): void {
+    const { run } = this;
+    if (now) this.runSentAt = Number.NEGATIVE_INFINITY;
+    if (run === null || this.waiting !== null) return;
+    const messages = this.due(run);
+    if (messages.length === 0) return;
+    const send = (): void => messages.forEach((message) => this.deps.post(message()));
+    const { recorder, timeline } = run;
+    if (recorder.isSafe && !recorder.busy) return send();
+    this.waiting = recorder
+      .commit(timeline)
+      .then(() => {
+        this.waiting = null;
+        send();
+        this.flush(false);
+      })
+      .catch((error: unknown) => {
+        this.waiting = null;
+        this.deps.failed(error);
+      });
+  }
+
+  // Made now, from the tip as it is now; the playhead’s place is told when it leaves.
+  private due(run: LiveRun): (() => FromWorker)[] {
+    const messages: (() => FromWorker)[] = [];
+    const tick = this.deps.now();
+    if (this.runDue && tick - this.runSentAt >= RUN_EVERY_MILLIS) {
+      this.runDue = false;
+      this.runSentAt = tick;
+      const whole = runFrame(run);
+      messages.push(() => ({ type: 'run', run: { ...whole, storage: run.recorder.state() } }));
+    }
+    if (!this.frameDue || this.unpainted) return messages;
+    this.frameDue = false;
+    this.unpainted = true;
+    const frame = frameOf(run.timeline, this.view);
+    const live = run.timeline.atTip;
+    const { playing, speed } = this.playhead;
+    messages.push(() => {
+      this.sentPlaying = playing;
+      return { type: 'frame', frame, shownAt: within(frame, this.playhead.at()), playing, speed, live };
+    });
+    return messages;
+  }
+}
+
+/** The shown moment as a frame. */
+export function frameOf(t: Timeline, view: LogView): Frame {
+  const { shown } = t;
+  const { world, record, violation } = shown;
+  const { answers, before, changedAt, ...counted } = shown.counters;
+  const counters = { ...counted, changedAt, recent: figuresOf({ answers }, world.now), before: figuresOf({ answers: before }, changedAt) };
+  const sentence = record === null ? BEGINNING : inWords(record, shown).text;
+  return { ...projectFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
+}
+
+const within = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
+
+function runFrame({ timeline: t, watch, recorder }: LiveRun): RunFrame {
+  return {
+    id: recorder.id,
+    token: recorder.store.token,
+    title: t.writing.title,
+    author: t.writing.author,
+    notes: t.writing.notes,
+    bookmarks: t.writing.bookmarks(),
+    session: recorder.session,
+    tipEvent: t.tipEvent,
+    tipAt: t.live.at,
+    branches: [...t.branches.all()].map((b) => branchFrame(t, b)),
+    ...watch.track.frameOf(t.current),
+    storage: recorder.state(),
+    readOnly: recorder.readOnly,
+    canUndo: t.lastAct().length > 0,
+    acts: t.acts,
+    halted: t.current.halt === null ? null : t.stopped(),
+  };
+}

@@ -1,0 +1,35 @@
+// Decides from a stored run's content whether Synod may delete the run without asking.
+import { equalJson } from '../../base/fingerprint.ts';
+import { Timeline } from '../../core/history/timeline.ts';
+import { openScenario } from '../../core/scenario/open-scenario.ts';
+import { WORLDS } from '../../core/scenario/worlds.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import type { RunContent } from './run-content.ts';
+
+/** Whether the run has actions, branches, notes or bookmarks beyond those of its scenario. */
+export function hasUserChanges({ author, notes, bookmarks, branches, journal, header }: RunContent): boolean {
+  const inputs = [...journal.values()].reduce((sum, entries) => sum + entries.length, 0);
+  return author !== '' || notes !== '' || bookmarks.length > 0 || branches.length > 1 || inputs > (header.scripted ?? 0);
+}
+
+/** Whether opening a built-in world and playing it produces exactly this run. */
+export function isRecreatable(run: RunContent): boolean {
+  if (run.engine !== ENGINE_VERSION || hasUserChanges(run)) return false;
+  return WORLDS.some(({ title, text }) => title === run.title && equalJson(setupOfWorld(text), setupOf(run)));
+}
+
+const setupOf = ({ header, branches, journal }: Pick<RunContent, 'header' | 'branches' | 'journal'>): unknown => [
+  header,
+  branches.map(({ id, name }) => [name, journal.get(id) ?? []]),
+];
+
+/** By scenario text. A world's inputs are known only after running its script. */
+const worldSetups = new Map<string, unknown>();
+
+function setupOfWorld(text: string): unknown {
+  if (!worldSetups.has(text)) {
+    const opened = openScenario(text);
+    worldSetups.set(text, opened.ok ? setupOf(new Timeline(opened.value.header, opened.value.journal).run()) : null);
+  }
+  return worldSetups.get(text);
+}

@@ -1,0 +1,191 @@
+// The runs that this browser keeps for the page: each in a store of its own, so that opening one never touches another. Which there are is known
+// from a list, and, where that is lost, from the stores themselves.
+import type { Micros } from '../../base/units.ts';
+import { hasUserChanges, isRecreatable } from './eviction.ts';
+import type { RunContent } from './run-content.ts';
+import type { Opened, OpenOptions } from './store.ts';
+
+/** What is known of a kept run without opening it. */
+export interface RunEntry {
+  /** The name of its store. */
+  readonly id: string;
+  readonly title: string;
+  /** When it began, and when it was last open: ms since 1970. */
+  readonly begun: number;
+  readonly used: number;
+  readonly events: number;
+  readonly at: Micros;
+  /** How much its store holds, about, in bytes. */
+  readonly bytes: number;
+  /** The user has acted or written in the run. `false` may be out of date, so it never justifies eviction. */
+  readonly touched: boolean;
+  /** The run is known to differ from every built-in world. */
+  readonly custom?: boolean;
+}
+
+/** The browser, or what stands in for it in tests. */
+export interface LibraryPlatform {
+  readonly list: RunList;
+  /** Stores that are there, whatever the list says. */
+  readonly stores: () => Promise<readonly string[]>;
+  readonly open: (id: string, options: OpenOptions) => Promise<Opened>;
+  /** The engine that its run was executed by, as it says itself; null: there is none, or it cannot be read. */
+  readonly engineOf: (id: string) => Promise<number | null>;
+  /** Null: the store is empty. Throws if the run is damaged. */
+  readonly read: (id: string) => Promise<RunContent | null>;
+  /** Fills a new store. */
+  readonly write: (id: string, run: RunContent) => Promise<void>;
+  /** Whether a live tab has the run open for writing. */
+  readonly isInUse: (id: string) => Promise<boolean>;
+  /** Whether `newId` could have returned this ID. */
+  readonly acceptsId: (id: string) => boolean;
+  /** Empties and deletes the store. */
+  readonly drop: (id: string) => Promise<void>;
+  readonly newId: () => string;
+  readonly now: () => number;
+}
+
+export interface RunList {
+  all(): Promise<readonly RunEntry[]>;
+  put(entry: RunEntry): Promise<void>;
+  /** Changes an entry atomically, if it exists. */
+  update(id: string, change: Partial<RunEntry>): Promise<void>;
+  remove(id: string): Promise<void>;
+}
+
+/** How many unchanged built-in worlds are kept besides the open run. */
+const MAX_RECREATABLE = 8;
+
+export class Library {
+  private readonly platform: LibraryPlatform;
+
+  constructor(platform: LibraryPlatform) {
+    this.platform = platform;
+  }
+
+  /** The one used last comes first. */
+  async all(): Promise<readonly RunEntry[]> {
+    const { list, stores } = this.platform;
+    const listed = await attempt(() => list.all(), []);
+    const found = (await attempt(stores, [])).filter((id) => !listed.some((e) => e.id === id));
+    return [...[...listed].sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
+  }
+
+  /** The engine that a run needs. Null: it has none yet. */
+  engineOf(id: string): Promise<number | null> {
+    return attempt(() => this.platform.engineOf(id), null);
+  }
+
+  /** Opens the run, or the one used last, or, where there is none, an empty store. */
+  async open(wanted: string | null, options: OpenOptions): Promise<Opened & { readonly id: string }> {
+    const all = await this.all();
+    const id = (all.find((e) => e.id === wanted) ?? all[0])?.id ?? this.platform.newId();
+    return { ...(await this.platform.open(id, options)), id };
+  }
+
+  /** An empty store for a new run. */
+  async create(options: OpenOptions): Promise<Opened & { readonly id: string }> {
+    const id = this.platform.newId();
+    return { ...(await this.platform.open(id, options)), id };
+  }
+
+  /** What has become of a run that is open. */
+  async note(id: string, facts: Omit<RunEntry, 'id' | 'begun' | 'used'>): Promise<void> {
+    const now = this.platform.now();
+    await attempt(async () => {
+      const before = (await this.platform.list.all()).find((e) => e.id === id);
+      await this.platform.list.put({ ...facts, id, begun: before?.begun ?? now, used: now });
+    }, undefined);
+  }
+
+  async rename(id: string, title: string): Promise<void> {
+    const entry = (await this.all()).find((e) => e.id === id);
+    if (entry !== undefined) await this.platform.list.put({ ...entry, title });
+  }
+
+  async remove(id: string): Promise<void> {
+    await this.platform.drop(id);
+    await this.platform.list.remove(id);
+  }
+
+  /** The stored run, without opening it. Null: the store is empty. Throws if the run is damaged. */
+  read(id: string): Promise<RunContent | null> {
+    return this.platform.read(id);
+  }
+
+  isInUse(id: string): Promise<boolean> {
+    return this.platform.isInUse(id);
+  }
+
+  /** Stores a restored run and adds its ID to `taken`. The run keeps its former ID where possible, because lesson progress refers to it. */
+  async add(run: RunContent, former: Pick<RunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<void> {
+    const { acceptsId, newId, write, list } = this.platform;
+    const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
+    taken.add(id);
+    await write(id, run);
+    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom: !isRecreatable(run) });
+  }
+
+  /** Like `all`, but entries that look evictable are first checked against their stored runs. A closed tab leaves its entry out of date. */
+  async reviewed(): Promise<readonly RunEntry[]> {
+    const entries: RunEntry[] = [];
+    for (const entry of await this.all()) entries.push(await this.review(entry));
+    return entries;
+  }
+
+  /** Evicts the oldest unchanged built-in worlds, except the run `open` and runs that are open in other tabs. */
+  async tidy(open: string): Promise<void> {
+    const surplus = (entries: readonly RunEntry[]): readonly RunEntry[] =>
+      entries.filter((e) => looksEvictable(e) && e.id !== open).slice(MAX_RECREATABLE);
+    if (surplus(await this.all()).length === 0) return;
+    for (const entry of surplus(await this.reviewed()))
+      await attempt(async () => {
+        // Asking the other tabs takes time, so the run is read again afterwards.
+        if (!(await this.isInUse(entry.id)) && looksEvictable(await this.review(entry))) await this.remove(entry.id);
+      }, undefined);
+  }
+
+  private async review(entry: RunEntry): Promise<RunEntry> {
+    if (!looksEvictable(entry)) return entry;
+    const run = await attempt(() => this.read(entry.id), null);
+    if (run !== null && isRecreatable(run)) return entry;
+    const change = { ...(run === null ? {} : summaryOf(run)), custom: true };
+    await attempt(() => this.platform.list.update(entry.id, change), undefined);
+    return { ...entry, ...change };
+  }
+}
+
+const looksEvictable = (entry: RunEntry): boolean => !entry.touched && entry.custom !== true;
+
+const summaryOf = (run: RunContent): Pick<RunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
+  title: run.title,
+  events: run.cut.event,
+  at: run.cut.at,
+  touched: hasUserChanges(run),
+});
+
+/** Of which only the store is left. */
+const unknownRun = (id: string): RunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
+
+// The list is a convenience: a run opens without it.
+async function attempt<T>(act: () => Promise<T>, otherwise: T): Promise<T> {
+  try {
+    return await act();
+  } catch (thrown) {
+    console.warn('The list of runs:', thrown);
+    return otherwise;
+  }
+}
+
+/** In memory, for tests and where nothing else is there. */
+export function makeMemoryList(): RunList {
+  const entries = new Map<string, RunEntry>();
+  return {
+    all: () => Promise.resolve([...entries.values()]),
+    put: async (entry) => void entries.set(entry.id, entry),
+    update: async (id, change) => {
+      if (entries.has(id)) entries.set(id, { ...entries.get(id)!, ...change });
+    },
+    remove: async (id) => void entries.delete(id),
+  };
+}

@@ -1,0 +1,217 @@
+// The past of a run, kept in moments: every so many events one is saved, so that the run is opened at the latest of them, and any moment is near one,
+// however long the run is. Of too many every other one goes; the journal never does, so that the whole run can always be executed again.
+import { digestValue, makeDigest, mixText, printDigest } from '../../base/digest.ts';
+import { readGraph, writeGraph } from '../../base/graph-text.ts';
+import type { EventNumber } from '../../base/units.ts';
+import type { Branch } from '../../core/history/branch.ts';
+import { KEEP_EVERY, type Keyframe } from '../../core/history/keyframes.ts';
+import { factsOf, type BranchFacts, type KnownBranch, type KnownRun } from '../../core/history/known.ts';
+import type { Moment } from '../../core/history/moment.ts';
+import { journalOf, type Run } from '../../core/history/run.ts';
+import { readMoment, SNAPSHOT_STAMP, writeMoment } from '../../core/history/snapshot.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { toFailure } from './failure.ts';
+import type { MomentChange, MomentTable, Place, SavedFacts, SavedMoment } from './moments.ts';
+
+/** Moments kept of one run at most, the latest of each branch aside. */
+const MOST = 256;
+const BYTES_OF_MOMENT = 100_000;
+
+export class Past {
+  private readonly table: MomentTable | null;
+  private readonly most: number;
+  private stamp = '';
+  private latest: readonly SavedMoment[] = [];
+  /** Of the latest moment of each branch. */
+  private readonly facts = new Map<number, SavedFacts>();
+  /** The other moments in the table. */
+  private older: Place[] = [];
+  private every = 1;
+  private sum = new InputSum([]);
+  /** Something of it has been taken up. */
+  isUsed = false;
+  /** Resolves when everything up to the tip is stored: a moment ahead of the run itself would be of no use. */
+  stored: () => Promise<void> = () => Promise.resolve();
+
+  private readonly mayWrite: boolean;
+
+  /** Null: nothing is kept. */
+  constructor(table: MomentTable | null, mayWrite = true, most = MOST) {
+    this.table = table;
+    this.mayWrite = mayWrite;
+    this.most = most;
+  }
+
+  /** How much lies in the table, about. */
+  get bytes(): number {
+    return (this.older.length + this.facts.size) * BYTES_OF_MOMENT;
+  }
+
+  /** Reads what was kept of the session's run. Never rejects: without it, the run is executed from its beginning. */
+  async open(session: string): Promise<void> {
+    this.forget(session);
+    try {
+      const found = await this.table?.latest();
+      if (found === undefined) return;
+      this.latest = found.latest.filter((m) => m.stamp === this.stamp);
+      for (const facts of found.facts) if (this.latest.some((m) => m.branch === facts.branch)) this.facts.set(facts.branch, facts);
+      this.older = found.places.filter(([branch, event]) => this.facts.get(branch)?.event !== event);
+    } catch (thrown) {
+      this.passOver(thrown);
+    }
+  }
+
+  /** From now on moments are of this session's run, of which none is kept yet. */
+  begin(session: string): void {
+    this.forget(session);
+    if (this.mayWrite) this.table?.clear().catch((thrown: unknown) => this.passOver(thrown));
+  }
+
+  private forget(session: string): void {
+    this.stamp = `${session} ${ENGINE_VERSION}.${SNAPSHOT_STAMP}`;
+    this.latest = [];
+    this.facts.clear();
+    this.older = [];
+    this.every = 1;
+  }
+
+  /** What is known of the run: of each branch its latest moment, if it has the inputs before it and is not beyond its tip. */
+  known(run: Run): KnownRun {
+    const known = new Map<number, KnownBranch>();
+    for (const { id, tip } of run.branches) {
+      const saved = this.facts.get(id);
+      if (saved === undefined || saved.event > tip) continue;
+      const latest = this.latest.find((m) => m.branch === id)!;
+      if (latest.inputs !== new InputSum(journalOf(run, id)).before(latest.event)) continue;
+      known.set(id, { facts: readGraph(saved.text, {}) as BranchFacts, keyframe: keyframeOf(latest) });
+    }
+    this.isUsed = known.size > 0;
+    return known;
+  }
+
+  /** The earlier moments of the run that was opened. They are most of what is kept, and nobody needs them to see where it stands. */
+  async recall(t: Timeline): Promise<void> {
+    if (!this.isUsed || this.older.length === 0) return;
+    const { stamp } = this;
+    try {
+      const found = (await this.table!.load()).moments.filter((m) => m.stamp === stamp);
+      for (const branch of t.branches.all()) {
+        const sum = new InputSum(branch.journal);
+        const own = found.filter((m) => m.branch === branch.id && m.event <= branch.tipEvent && m.inputs === sum.before(m.event));
+        t.recall(branch, own.map(keyframeOf));
+      }
+    } catch (thrown) {
+      this.passOver(thrown);
+    }
+  }
+
+  /** Saves the moment at the tip of a branch. `seen`: what its observer has seen. Resolves when it is written, or could not be. */
+  async keep(t: Timeline, branch: Branch, seen: unknown): Promise<void> {
+    const { id, journal, tipEvent } = branch;
+    const before = this.facts.get(id)?.event;
+    if (this.table === null || !this.mayWrite || before === tipEvent) return;
+    if (this.sum.journal !== journal) this.sum = new InputSum(journal);
+    const moment = this.save(id, t.endOf(branch));
+    const facts = savedFacts(id, factsOf(t, branch, seen));
+    this.facts.set(id, facts);
+    const gone = before === undefined ? [] : this.leave([id, before]);
+    await this.write({ moments: [moment], facts: [facts], gone });
+  }
+
+  /** Bookmarks have come or gone: the times of their moments are kept, which could otherwise only be had by executing the run. */
+  async keepBookmarks(t: Timeline): Promise<void> {
+    if (this.table === null || !this.mayWrite) return;
+    const changed: SavedFacts[] = [];
+    for (const [id, { event, text }] of this.facts) {
+      const branch = t.branches.get(id);
+      if (branch === undefined) continue;
+      const bookmarks = factsOf(t, branch, null).bookmarks.filter((b) => b[0] <= event);
+      const facts = savedFacts(id, { ...(readGraph(text, {}) as BranchFacts), bookmarks });
+      this.facts.set(id, facts);
+      changed.push(facts);
+    }
+    await this.write({ moments: [], facts: changed, gone: [] });
+  }
+
+  /** The same for every branch, and the moments that the timeline has of its past: of a run that came from elsewhere. */
+  async keepWhole(t: Timeline, seen: (branch: Branch) => unknown): Promise<void> {
+    if (this.table === null || !this.mayWrite) return;
+    for (const branch of t.branches.all()) {
+      this.sum = new InputSum(branch.journal);
+      const past = branch.keyframes.filter((k) => k.event > 0 && k.event < branch.tipEvent && k.event % KEEP_EVERY === 0);
+      const moments = past.map((k) => this.save(branch.id, k.moment()));
+      this.older.push(...past.map((k): Place => [branch.id, k.event]));
+      if (moments.length > 0) await this.write({ moments, facts: [], gone: [] });
+      if (branch.tipEvent > KEEP_EVERY) await this.keep(t, branch, seen(branch));
+    }
+  }
+
+  private save(branch: number, moment: Moment): SavedMoment {
+    const { event, at } = moment;
+    return { branch, event, at, stamp: this.stamp, inputs: this.sum.before(event), text: writeMoment(moment) };
+  }
+
+  private async write(change: MomentChange): Promise<void> {
+    const { stamp } = this;
+    try {
+      await this.stored();
+      if (this.stamp === stamp) await this.table!.write(change);
+    } catch (thrown) {
+      this.passOver(thrown);
+    }
+  }
+
+  /** Nothing is known any more: what was kept did not lead to what is stored. */
+  doubt(): void {
+    this.latest = [];
+    this.facts.clear();
+    this.isUsed = false;
+  }
+
+  close(): void {
+    this.table?.close();
+  }
+
+  // A moment is no longer the latest of its branch. They lie evenly: of too many every other one goes, and later ones are kept as far apart. One at an odd
+  // event, where a branch was left, stays until then.
+  private leave(place: Place): readonly Place[] {
+    if (this.every > 1 && place[1] % this.every !== 0) return [place];
+    this.older.push(place);
+    const gone: Place[] = [];
+    while (this.older.length > this.most) {
+      this.every = Math.max(KEEP_EVERY, this.every) * 2;
+      const stays = ([, event]: Place): boolean => event % this.every === 0;
+      gone.push(...this.older.filter((p) => !stays(p)));
+      this.older = this.older.filter(stays);
+    }
+    return gone;
+  }
+
+  private passOver(thrown: unknown): void {
+    console.warn(`Moments of the run are not kept; it is executed again when it is opened: ${toFailure(thrown).message}`);
+  }
+}
+
+const keyframeOf = ({ event, at, text }: SavedMoment): Keyframe => ({ event, at, moment: () => readMoment(text) });
+
+const savedFacts = (branch: number, facts: BranchFacts): SavedFacts => ({ branch, event: facts.event, text: writeGraph(facts, {}) });
+
+/** What tells inputs from others, as far as it has been taken. Inputs are only added to a journal, never changed. */
+class InputSum {
+  readonly journal: readonly JournalEntry[];
+  private count = 0;
+  private readonly digest = makeDigest();
+
+  constructor(journal: readonly JournalEntry[]) {
+    this.journal = journal;
+  }
+
+  /** Of the inputs before the event, which must not be before the last one asked for. */
+  before(event: EventNumber): string {
+    for (; this.count < this.journal.length && this.journal[this.count]!.event < event; this.count++)
+      mixText(this.digest, JSON.stringify(this.journal[this.count]));
+    return `${this.count} ${printDigest(digestValue(this.digest))}`;
+  }
+}

@@ -1,0 +1,139 @@
+// Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
+import * as v from 'valibot';
+import { equalJson, fingerprint } from '../../base/fingerprint.ts';
+import { ABOUT_LIMITS, aboutOf } from '../../core/history/about.ts';
+import { aboutSchema, check, journalEntrySchema } from '../../core/trace/schema.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import type { Library, RunEntry } from './library.ts';
+import type { RunContent } from './run-content.ts';
+import { branchesSchema, cutSchema, storedHeader, storedHeaderSchema } from './stored.ts';
+
+const MAX_DATE = 8.64e15;
+const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_DATE));
+
+const recordSchema = v.pipe(
+  v.object({
+    id: v.string(),
+    begun: amount,
+    used: amount,
+    bytes: amount,
+    head: storedHeaderSchema,
+    about: aboutSchema,
+    branches: branchesSchema,
+    /** One journal per branch, in the order of `branches`. */
+    journals: v.array(v.array(journalEntrySchema)),
+    cut: cutSchema,
+  }),
+  v.check(
+    ({ branches, journals, cut }) => branches.length === journals.length && branches.some((b) => b.id === cut.branch),
+    'its branches and journals do not match',
+  ),
+);
+type RunRecord = v.InferOutput<typeof recordSchema>;
+
+export interface ExportedRuns {
+  readonly records: readonly unknown[];
+  /** One sentence for each run that is missing from `records`. */
+  readonly problems: readonly string[];
+}
+
+export interface ImportedRuns {
+  readonly added: number;
+  /** One sentence for each record that was not imported. */
+  readonly problems: readonly string[];
+}
+
+/** Exports all runs, or only the run with the given ID. */
+export async function exportRuns(library: Library, only: string | null = null): Promise<ExportedRuns> {
+  const records: RunRecord[] = [];
+  const problems: string[] = [];
+  for (const entry of await library.all()) {
+    if (only !== null && entry.id !== only) continue;
+    try {
+      const run = await library.read(entry.id);
+      if (run !== null) records.push(toRecord(entry, run));
+      else if (entry.title !== '') problems.push(`“${entry.title}”: The run is not in the browser’s storage.`);
+    } catch (error) {
+      problems.push(`“${entry.title || 'Untitled run'}”: ${messageOf(error)}`);
+    }
+  }
+  return { records, problems };
+}
+
+/** Adds the runs that the library lacks. Existing runs are never changed. */
+export async function importRuns(library: Library, records: readonly unknown[]): Promise<ImportedRuns> {
+  const existing = new Map<string, RunContent>();
+  const ids = new Set((await library.all()).map((entry) => entry.id));
+  for (const id of ids) {
+    const run = await library.read(id).catch(() => null);
+    if (run !== null) existing.set(run.session, run);
+  }
+  let added = 0;
+  const problems: string[] = [];
+  for (const [index, found] of records.entries()) {
+    const name = v.is(v.object({ about: aboutSchema }), found) ? `“${found.about.title}”` : `Run ${index + 1}`;
+    try {
+      const record = parseRecord(found);
+      const run = missingVersion(toContent(record), existing);
+      if (run === null) continue;
+      await library.add(run, record, ids);
+      existing.set(run.session, run);
+      added++;
+    } catch (error) {
+      problems.push(`${name}: ${messageOf(error)}`);
+    }
+  }
+  return { added, problems };
+}
+
+function parseRecord(found: unknown): RunRecord {
+  if (v.is(v.object({ head: v.object({ engine: v.number() }) }), found) && found.head.engine > ENGINE_VERSION)
+    throw new Error('The run needs a newer version of Synod.');
+  const record = check(recordSchema, 'The run', found);
+  if (!record.ok) throw new Error(record.error);
+  return record.value;
+}
+
+const COPY_SUFFIX = ' (from backup)';
+
+/**
+ * The run to add, or null if its work is already stored. A version that conflicts with the stored run becomes a copy. The copy's session is
+ * derived from its content, so a second import finds it.
+ */
+function missingVersion(run: RunContent, existing: ReadonlyMap<string, RunContent>): RunContent | null {
+  const stored = existing.get(run.session);
+  if (stored === undefined) return run;
+  if (contains(stored, run)) return null;
+  const content = fingerprint([run.session, aboutOf(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
+  const fits = run.title.length + COPY_SUFFIX.length <= ABOUT_LIMITS.title && !run.title.endsWith(COPY_SUFFIX);
+  return missingVersion({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
+}
+
+/** Whether `stored` has every action, branch and text of `run`. */
+function contains(stored: RunContent, run: RunContent): boolean {
+  return (
+    stored.title === run.title &&
+    stored.author.includes(run.author) &&
+    stored.notes.includes(run.notes) &&
+    run.bookmarks.every((bookmark) => stored.bookmarks.some((other) => equalJson(other, bookmark))) &&
+    run.branches.every((branch) => {
+      const other = stored.branches.find((b) => b.id === branch.id);
+      const inputs = run.journal.get(branch.id) ?? [];
+      return (
+        equalJson({ ...other, tip: branch.tip }, branch) && equalJson((stored.journal.get(branch.id) ?? []).slice(0, inputs.length), inputs)
+      );
+    })
+  );
+}
+
+function toRecord({ id, begun, used, bytes }: RunEntry, run: RunContent): RunRecord {
+  const journals = run.branches.map((branch) => [...(run.journal.get(branch.id) ?? [])]);
+  const about = { ...aboutOf(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
+  return { id, begun, used, bytes, head: storedHeader(run), about, branches: [...run.branches], journals, cut: run.cut };
+}
+
+function toContent({ head: { session, engine, header }, about, branches, journals, cut }: RunRecord): RunContent {
+  return { session, engine, header, ...about, branches, journal: new Map(branches.map((b, i) => [b.id, journals[i]!])), cut };
+}
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

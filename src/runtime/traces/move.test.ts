@@ -1,0 +1,61 @@
+// Released runs, moved from their frozen engine to today’s; from there to today’s own, by which nothing changes, and to a later one that works differently.
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { Source, Work } from '../engines/engine.ts';
+import { FROZEN_VERSIONS, loadEngine } from '../engines/load.ts';
+import { readTrace } from '../../core/trace/trace-file.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { inLaterSynod } from '../host/later-testing.ts';
+import { move } from './move.ts';
+import { traces } from './today.ts';
+
+const FROZEN = FROZEN_VERSIONS.at(-1)!;
+const FOLDER = new URL(`../../../tools/released/engine-${FROZEN}/`, import.meta.url);
+const names = readdirSync(FOLDER)
+  .filter((name) => name.endsWith('.synod'))
+  .filter((_, i) => i % 22 === 0);
+const released = (name: string): Source => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') });
+
+function drained<T>(work: Work<T>): T {
+  for (;;) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+  }
+}
+
+const later = await inLaterSynod(async () => ({
+  move: (await import('./move.ts')).move,
+  verify: (await import('./verify.ts')).verify,
+}));
+
+const frozen = (await loadEngine(FROZEN)).traces;
+const moved = names.map((name) => ({ name, ...drained(move(released(name), frozen)) }));
+
+describe('a run that is moved', () => {
+  it('from a frozen engine is a whole run of today’s, and says what that changes', () => {
+    for (const { name, text, parts, says } of moved) {
+      const way = parts === null ? 'every event is the same' : `“.+” goes another way from event ${parts} on`;
+      expect([name, says]).toEqual([name, expect.stringMatching(new RegExp(`^On engine ${ENGINE_VERSION} ${way}\\.`))]);
+      expect([name, drained(traces.verify({ name, text }))]).toEqual([name, { equal: true, says: expect.stringMatching(/^equal/) }]);
+    }
+  });
+
+  it('to the engine that made it is the same run', () => {
+    for (const source of moved) {
+      const { text, parts, says } = drained(move(source, traces));
+      expect([source.name, parts, says]).toEqual([source.name, null, `On engine ${ENGINE_VERSION} every event is the same.`]);
+      expect([source.name, readTrace(text)]).toEqual([source.name, readTrace(source.text)]);
+    }
+  });
+
+  it('to an engine that works differently is a whole run of that engine, and says from where on it is another', { tags: ['slow'] }, () => {
+    for (const source of moved) {
+      const { name } = source;
+      const { text, parts, says } = drained(later.move(source, traces));
+      expect([name, says]).toEqual([name, expect.stringMatching(/^On engine \d+ “.+” goes another way from event \d+ on\./)]);
+      expect(parts).not.toBeNull();
+      expect(text).toContain(`"engine":${ENGINE_VERSION + 1},`);
+      expect([name, drained(later.verify({ name, text }))]).toEqual([name, { equal: true, says: expect.stringMatching(/^equal/) }]);
+    }
+  });
+});

@@ -1,0 +1,226 @@
+// A run of an earlier engine moved to today’s: the same inputs, executed by today’s rules beside the engine that made them. As long as both do the same,
+// an input takes effect as the same event; from where they part, at the same virtual time.
+import type { EventNumber } from '../../base/units.ts';
+import type { Source, Traces, Walker, Work } from '../engines/engine.ts';
+import { aboutOf, intoNotes, type Bookmark } from '../../core/history/about.ts';
+import { Moment } from '../../core/history/moment.ts';
+import type { Run, RunBranch } from '../../core/history/run.ts';
+import type { AnyRecord } from '../../core/sim/events.ts';
+import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { ENGINE_VERSION, writeTrace, type DigestAt } from '../../core/trace/trace-file.ts';
+import { openTrace } from './opened.ts';
+
+export interface Moved {
+  /** The new trace. */
+  readonly text: string;
+  /** The first event, of any branch, that is not as it was; null: the run is the same. */
+  readonly parts: EventNumber | null;
+  /** What has changed, in a sentence or two. */
+  readonly says: string;
+}
+
+/** Events between two digests of the new trace. */
+const DIGEST_EVERY = 500;
+
+/** `from`: the engine that the trace needs. @throws Refused */
+export function* move(source: Source, from: Traces): Work<Moved> {
+  const { run } = openTrace(source);
+  const total = run.branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
+  const moved = new Map<number, MovedBranch>();
+  let before = 0;
+  for (const b of run.branches) {
+    const parent = b.parent === null ? null : moved.get(b.parent)!;
+    const walker = from.walk({ ...source, branch: b.id });
+    walker.to(b.forkEvent, () => undefined);
+    const branch = new MovedBranch(
+      run,
+      b,
+      walker,
+      parent?.forks.get(b.id) ?? { moment: Moment.first(run.header), journal: [], parts: null },
+    );
+    moved.set(b.id, branch);
+    for (const done of branch.follow()) yield { text: '', done: before + done, total };
+    before += b.tip - b.forkEvent;
+  }
+  return told(run, [...moved.values()]);
+}
+
+/** Where a branch begins: its parent as it was there. */
+interface Start {
+  readonly moment: Moment;
+  readonly journal: readonly JournalEntry[];
+  readonly parts: EventNumber | null;
+}
+
+/** What is done at an event of the old branch. */
+interface Stop {
+  readonly event: EventNumber;
+  readonly act: () => void;
+}
+
+/** One branch on its way. */
+class MovedBranch {
+  readonly old: RunBranch;
+  readonly forkEvent: EventNumber;
+  readonly forks = new Map<number, Start>();
+  readonly digests: DigestAt[] = [];
+  readonly bookmarks: Bookmark[] = [];
+  /** Bookmarks of moments that the new run has not. */
+  readonly homeless: Bookmark[] = [];
+  /** Its own inputs, and of how many a script made them. */
+  readonly own: JournalEntry[] = [];
+  scripted = 0;
+  leftOut = 0;
+  parts: EventNumber | null;
+  private readonly walker: Walker;
+  private readonly moment: Moment;
+  private readonly journal: JournalEntry[];
+  private readonly stops: readonly Stop[];
+  /** Today’s rules go no further. */
+  private ended = false;
+
+  constructor(run: Run, old: RunBranch, walker: Walker, { moment, journal, parts }: Start) {
+    this.old = old;
+    this.walker = walker;
+    this.moment = moment;
+    this.journal = [...journal];
+    this.parts = parts;
+    this.forkEvent = moment.event;
+    const scripted = old.parent === null ? (run.header.scripted ?? 0) : 0;
+    // At one event: what is there already, before what is done next.
+    this.stops = [
+      ...run.bookmarks.filter((b) => b.branch === old.id).map((b) => ({ event: b.event, act: () => this.mark(b) })),
+      ...run.branches.filter((b) => b.parent === old.id).map((b) => ({ event: b.forkEvent, act: () => this.fork(b.id) })),
+      ...(run.journal.get(old.id) ?? []).map((e, i) => ({ event: e.event, act: () => this.input(e, i < scripted) })),
+    ].sort((a, b) => a.event - b.event);
+  }
+
+  get tip(): EventNumber {
+    return this.moment.event;
+  }
+
+  /** Executes it to its tip; gives how many events of the old one are behind it. */
+  *follow(): Generator<number> {
+    for (const { event, act } of [...this.stops, { event: this.old.tip, act: () => this.end() }]) {
+      while (this.walker.event < event && this.both()) yield this.walker.event - this.old.forkEvent;
+      if (this.parts !== null) this.until(this.walker.at, true);
+      act();
+    }
+  }
+
+  // The next event of the old run, and, while they are the same, of the new one. False: the old one has no more.
+  private both(): boolean {
+    const was = attempt(() => this.walker.on());
+    if (this.parts === null) {
+      const event = this.moment.event;
+      const is = this.step();
+      if (was === null ? is !== null : is === null || !isSame(was, is)) this.parts = event;
+    }
+    return was !== null;
+  }
+
+  private step(): AnyRecord | null {
+    if (this.ended || this.moment.stops(this.journal)) return null;
+    const record = attempt(() => this.moment.step(this.journal));
+    if (record === null) this.ended = true;
+    else if (this.tip % DIGEST_EVERY === 0) this.digests.push({ event: this.tip, digest: this.moment.world.digest() });
+    return record;
+  }
+
+  /** On to a virtual time. `through`: with all that happens at it. */
+  private until(at: number, through: boolean): void {
+    for (
+      let next = this.moment.nextAt(this.journal);
+      next !== null && (through ? next <= at : next < at);
+      next = this.moment.nextAt(this.journal)
+    )
+      if (this.step() === null) return;
+  }
+
+  private input(entry: JournalEntry, isScripted: boolean): void {
+    if (this.parts !== null) this.until(entry.at, false);
+    const now = { ...entry, event: this.tip, at: Math.max(entry.at, this.moment.at) };
+    if (this.parts !== null && !this.isPossible(now)) {
+      this.leftOut++;
+      return;
+    }
+    this.journal.push(now);
+    this.own.push(now);
+    if (isScripted) this.scripted++;
+    if (this.parts === null) this.both();
+    else this.step();
+  }
+
+  // A message is meant by its number, which is another message’s once the runs have parted.
+  private isPossible({ input, at }: JournalEntry): boolean {
+    if ('flight' in input || this.ended) return false;
+    if (this.moment.stops(this.journal) !== (input.kind === 'go-on')) return false;
+    const tried = attempt(() => this.moment.world.clone().apply(input, at));
+    return tried !== null && !tried.worldNotes.some((n) => n.kind === 'refused');
+  }
+
+  private mark(bookmark: Bookmark): void {
+    const last = this.bookmarks.at(-1)?.event ?? (this.old.parent === null ? -1 : this.forkEvent);
+    while (this.tip <= last && this.step() !== null);
+    if (this.tip > last) this.bookmarks.push({ ...bookmark, event: this.tip });
+    else this.homeless.push(bookmark);
+  }
+
+  private fork(id: number): void {
+    this.forks.set(id, { moment: this.moment.clone(), journal: [...this.journal], parts: this.parts });
+  }
+
+  private end(): void {
+    const { tip } = this;
+    if (tip > this.forkEvent && this.digests.at(-1)?.event !== tip) this.digests.push({ event: tip, digest: this.moment.world.digest() });
+  }
+}
+
+// Where an engine stops on a state that its rules exclude, the run ends.
+function attempt<T>(act: () => T): T | null {
+  try {
+    return act();
+  } catch (error) {
+    if (error instanceof Error && error.name === 'AssertionFailure') return null;
+    throw error;
+  }
+}
+
+/** What happened and what was sent is the same, as far as the old engine tells. */
+const isSame = (was: AnyRecord, is: AnyRecord): boolean =>
+  was.at === is.at && was.actor === is.actor && holds(is.happening, was.happening) && holds(is.sent, was.sent);
+
+/** Whether everything of `part` is in `whole`, which may have further fields. */
+function holds(whole: unknown, part: unknown): boolean {
+  if (typeof part !== 'object' || part === null) return Object.is(whole, part);
+  if (typeof whole !== 'object' || whole === null || Array.isArray(whole) !== Array.isArray(part)) return false;
+  if (Array.isArray(part) && part.length !== (whole as unknown[]).length) return false;
+  return Object.entries(part).every(([key, value]) => holds((whole as Record<string, unknown>)[key], value));
+}
+
+function told(run: Run, branches: readonly MovedBranch[]): Moved {
+  const first = branches.reduce<MovedBranch | null>((least, b) => ((b.parts ?? Infinity) < (least?.parts ?? Infinity) ? b : least), null);
+  const leftOut = branches.reduce((sum, b) => sum + b.leftOut, 0);
+  const header = { ...run.header, scripted: branches[0]!.scripted };
+  const bookmarks = branches.flatMap((b) => b.bookmarks);
+  const { about } = intoNotes(
+    { ...aboutOf(run), bookmarks },
+    branches.flatMap((b) => b.homeless),
+  );
+  const moved: Run = {
+    ...run,
+    ...about,
+    header,
+    branches: branches.map(({ old, forkEvent, tip }) => ({ ...old, forkEvent, tip })),
+    journal: new Map(branches.map((b) => [b.old.id, b.own])),
+  };
+  const way =
+    first === null
+      ? `On engine ${ENGINE_VERSION} every event is the same.`
+      : `On engine ${ENGINE_VERSION} “${first.old.name}” goes another way from event ${first.parts} on.`;
+  const acts =
+    leftOut === 0
+      ? ''
+      : ` ${leftOut === 1 ? 'One input' : `${leftOut} inputs`} could not take effect there and ${leftOut === 1 ? 'is' : 'are'} left out.`;
+  return { text: writeTrace(moved, new Map(branches.map((b) => [b.old.id, b.digests]))), parts: first?.parts ?? null, says: way + acts };
+}

@@ -1,0 +1,79 @@
+// A text opened as a run: a trace, or a scenario as the run that it opens with; and one line of its history, executed.
+import type { Source } from '../engines/engine.ts';
+import { isTrace } from '../engines/engine-of.ts';
+import { openScenario, type Print } from '../../core/scenario/open-scenario.ts';
+import type { AnyWorld } from '../../core/sim/world.ts';
+import { courseOf, execute, type Course, type Executed } from '../../core/trace/exports/executed.ts';
+import { legible } from '../../core/trace/legible.ts';
+import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
+import { looksLikeOtherLog } from '../../core/trace/other-log.ts';
+import { Refused } from '../host/refused.ts';
+
+export interface Opened {
+  readonly title: string;
+  readonly course: Course;
+  /** Null: it is a scenario. */
+  readonly file: TraceFile | null;
+  /** By event, the digests that the file has of this course. */
+  readonly digests: ReadonlyMap<number, number>;
+}
+
+/** `print`: takes what a scenario prints. @throws Refused */
+export function openSource({ name, text, branch = null }: Source, print?: Print): Opened {
+  if (isTrace(text)) return openedBranch(name, openTrace({ name, text }), branch);
+  if (looksLikeOtherLog(text))
+    throw new Refused(`${name} is the log of another program; expected a run. "export ${name} --format svg" draws it.`);
+  if (branch !== null) throw new Refused(`${name} is a scenario and has no branches; expected a trace for --branch.`);
+  const opened = openScenario(text, undefined, print);
+  if (!opened.ok) throw new Refused(`${name}: ${opened.error}`);
+  const { title, header, journal, startEvent } = opened.value;
+  return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
+}
+
+/** @throws Refused */
+export function openTrace({ name, text }: Source): TraceFile {
+  const read = readTrace(text);
+  if (!read.ok) throw new Refused(`${name}: ${read.error}`);
+  return read.value;
+}
+
+function openedBranch(name: string, file: TraceFile, branch: string | number | null): Opened {
+  const { run } = file;
+  const found =
+    branch === null ? run.current : run.branches.find((b) => b.id === branch || b.name === branch || String(b.id) === branch)?.id;
+  if (found === undefined) {
+    const names = run.branches.map((b) => `${b.id} “${b.name}”`).join(', ');
+    throw new Refused(`${name} has no branch ${branch}; expected one of ${legible(names)}.`);
+  }
+  return { title: run.title, course: courseOf(run, found), file, digests: digestsOf(file, found) };
+}
+
+/** The digests of a branch and, below its fork, of those that it came from. */
+function digestsOf({ run, digests }: TraceFile, branch: number): ReadonlyMap<number, number> {
+  const all = new Map<number, number>();
+  let below = Infinity;
+  for (let b = run.branches.find((x) => x.id === branch); b !== undefined; b = run.branches.find((x) => x.id === b!.parent)) {
+    for (const { event, digest } of digests.get(b.id) ?? []) if (event <= below) all.set(event, digest);
+    below = Math.min(below, b.forkEvent);
+  }
+  return all;
+}
+
+/** Whether the file has another digest here than the run. */
+export function differs(digests: ReadonlyMap<number, number>, world: AnyWorld): boolean {
+  const digest = digests.get(world.events);
+  return digest !== undefined && digest !== world.digest();
+}
+
+/** The course, event by event. @throws Refused where the journal says what cannot be */
+export const executing = (course: Course): Generator<Executed> => possible(execute(course));
+
+/** The same items. @throws Refused where a journal says what cannot be */
+export function* possible<T>(items: Iterable<T>): Generator<T> {
+  try {
+    yield* items;
+  } catch (error) {
+    if (error instanceof Error && error.name === 'AssertionFailure') throw new Refused(`The run stops: ${error.message}.`);
+    throw error;
+  }
+}

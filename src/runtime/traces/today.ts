@@ -1,0 +1,9 @@
+// What can be asked of a trace, by today’s engine.
+import type { Traces } from '../engines/engine.ts';
+import { grader } from './grade.ts';
+import { show } from './show.ts';
+import { verify } from './verify.ts';
+import { walk } from './walk.ts';
+import { write } from './write.ts';
+
+export const traces: Traces = { verify, show, write, grader, walk };

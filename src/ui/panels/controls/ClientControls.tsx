@@ -1,0 +1,19 @@
+// The load that the clients make.
+import type { FieldName } from '../../../core/sim/config.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { plainOf } from './field-values.ts';
+import { LiveFields } from './LiveFields.tsx';
+import { Parts } from './Parts.tsx';
+
+/** What means nothing under the other kind of load. */
+const OTHER_KIND = { closed: 'openPerSecond', open: 'thinkMicros' } as const satisfies Record<string, FieldName>;
+
+export function ClientControls() {
+  const load = useRunState((s) => s.frame?.config.load ?? 'closed');
+  return (
+    <>
+      <LiveFields title="What clients send" fields={plainOf('clients', true).filter((name) => name !== OTHER_KIND[load])} />
+      <Parts group="clients" live />
+    </>
+  );
+}

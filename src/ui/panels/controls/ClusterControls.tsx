@@ -1,0 +1,31 @@
+// The cluster: who its members are, what only a new world can have (size, kind of election, seed, leases, rules turned off), and what can change as
+// it runs. All but the members is made from the table of fields.
+import type { FieldName } from '../../../core/sim/config.ts';
+import { Section } from '../../kit/Panel.tsx';
+import { BreakRules } from './BreakRules.tsx';
+import { plainOf } from './field-values.ts';
+import { LiveFields } from './LiveFields.tsx';
+import { Members } from './Members.tsx';
+import { NewWorld } from './NewWorld.tsx';
+import { DraftField, NEW_WORLD, Parts } from './Parts.tsx';
+
+/** The seed comes last: it means something once the rest is set. */
+const SIZE_AND_ELECTION: readonly FieldName[] = [...plainOf('cluster', false).filter((name) => name !== 'seed'), 'seed'];
+
+export function ClusterControls() {
+  return (
+    <>
+      <Section title="Size and election" note={NEW_WORLD}>
+        {SIZE_AND_ELECTION.map((name) => (
+          <DraftField key={name} name={name} />
+        ))}
+      </Section>
+      <Members />
+      <LiveFields title="Timing and window" fields={plainOf('cluster', true)} />
+      <Parts group="cluster" live={true} />
+      <Parts group="cluster" live={false} />
+      <BreakRules />
+      <NewWorld />
+    </>
+  );
+}

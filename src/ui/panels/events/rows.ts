@@ -1,0 +1,94 @@
+// The rows of the event list: the events of a stretch, a line at the moment shown where that event is not among them, and the end. Pure.
+import type { DescribedEvent } from '../../../core/narration/described.ts';
+import type { EventNumber } from '../../../base/units.ts';
+import type { Stretch } from './feed.ts';
+
+export type EventListRow =
+  | { readonly type: 'event'; readonly item: DescribedEvent; readonly later: boolean; readonly shown: boolean }
+  /** Acts of one kind at one moment, after the first of them; `first` names them. */
+  | { readonly type: 'more'; readonly first: EventNumber; readonly count: number }
+  | { readonly type: 'moment' }
+  | { readonly type: 'end' };
+
+export interface EventListRows {
+  readonly rows: readonly EventListRow[];
+  /** Where the moment shown stands; −1: not in this stretch. */
+  readonly shownAt: number;
+}
+
+/**
+ * `shown`: the event shown (−1 before the first). `live`: the shown moment is the tip. `still`: nothing plays. At the tip of a run that plays
+ * no line is drawn: it would come and go with every event.
+ */
+export function makeRows(
+  stretch: Pick<Stretch, 'items' | 'low' | 'high'>,
+  shown: EventNumber,
+  live: boolean,
+  still: boolean,
+): EventListRows {
+  const { items, low, high } = stretch;
+  const split = countLater(items, shown);
+  const listed = items[split]?.event === shown;
+  const inside = shown >= low - 1 && shown < high;
+  const line = inside && !listed && (still || !live) && items.length > 0;
+  const rows: EventListRow[] = items.map((item, i) => ({ type: 'event', item, later: i < split, shown: listed && i === split }));
+  if (line) rows.splice(split, 0, { type: 'moment' });
+  rows.push({ type: 'end' });
+  // While it plays the tip runs ahead of what is loaded: its place is the top all the same.
+  return { rows, shownAt: inside || (live && shown >= high) ? split : -1 };
+}
+
+/** So many acts of one kind at one moment stand as one row, and how many more there are. */
+const FOLDED_FROM = 3;
+
+/** `open`: those that are to be seen one by one; so are those among which is the event shown or `selected`. */
+export function foldRows(rows: readonly EventListRow[], selected: EventNumber | null, open: ReadonlySet<EventNumber>): EventListRow[] {
+  const folded: EventListRow[] = [];
+  for (let i = 0; i < rows.length;) {
+    let end = i + 1;
+    while (isOneAct(rows[i]!, rows[end])) end++;
+    const [first, ...others] = rows.slice(i, end) as [EventListRow, ...EventListRow[]];
+    const wanted = others.some((r) => r.type === 'event' && (r.shown || r.item.event === selected));
+    folded.push(first);
+    if (first.type !== 'event' || others.length < FOLDED_FROM - 1 || wanted || open.has(first.item.event)) folded.push(...others);
+    else folded.push({ type: 'more', first: first.item.event, count: others.length });
+    i = end;
+  }
+  return folded;
+}
+
+function isOneAct(a: EventListRow, b: EventListRow | undefined): boolean {
+  if (a.type !== 'event' || b?.type !== 'event' || !a.item.topics.includes('input')) return false;
+  return a.item.at === b.item.at && a.item.actor === b.item.actor && a.item.topics.join() === b.item.topics.join();
+}
+
+/** How many of `items` (newest first) come after `shown`. */
+export function countLater(items: readonly DescribedEvent[], shown: EventNumber): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (items[middle]!.event > shown) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+export function rowKey(row: EventListRow): number | string {
+  return row.type === 'event' ? row.item.event : row.type === 'more' ? `more ${row.first}` : row.type;
+}
+
+/** `text` cut at what was searched for, without regard to case: every second part is a hit. */
+export function splitAtHits(text: string, query: string): readonly string[] {
+  const wanted = query.trim().toLowerCase();
+  if (wanted === '') return [text];
+  const parts: string[] = [];
+  const lower = text.toLowerCase();
+  let from = 0;
+  for (let hit = lower.indexOf(wanted); hit !== -1; hit = lower.indexOf(wanted, from)) {
+    parts.push(text.slice(from, hit), text.slice(hit, hit + wanted.length));
+    from = hit + wanted.length;
+  }
+  parts.push(text.slice(from));
+  return parts;
+}

@@ -1,0 +1,27 @@
+// The selected message in the list of events: where it was sent, where its way ended, and what came of that.
+import { useMemo } from 'react';
+import type { EventNumber } from '../../../base/units.ts';
+import { useChoices } from '../../state/choices.ts';
+import { usePastFlight } from '../../state/past-flight.ts';
+import type { DescribedEvent } from '../../../core/narration/described.ts';
+
+export interface Way {
+  readonly sentBy: EventNumber | null;
+  readonly endedBy: EventNumber | null;
+  readonly lost: boolean;
+}
+
+export function useWay(): Way {
+  const flight = useChoices((c) => (c.selection?.kind === 'flight' ? c.selection.flight : null));
+  const sentBy = useChoices((c) => (c.selection?.kind === 'flight' ? (c.selection.sentBy ?? null) : null));
+  const ended = usePastFlight(flight, sentBy)?.ended ?? null;
+  return useMemo(() => ({ sentBy, endedBy: ended?.event ?? null, lost: ended?.lost === true }), [sentBy, ended]);
+}
+
+/** What the event is to the selected message, in a few words; '' where it has no part in its way. */
+export function partIn({ sentBy, endedBy, lost }: Way, { event, cause }: Pick<DescribedEvent, 'event' | 'cause'>): string {
+  if (event === sentBy) return 'sends the selected message';
+  if (endedBy === null) return '';
+  if (event === endedBy) return lost ? 'the selected message is lost' : 'the selected message arrives';
+  return cause === endedBy ? 'comes of the selected message' : '';
+}

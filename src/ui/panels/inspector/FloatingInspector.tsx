@@ -1,0 +1,28 @@
+// The inspector where no panel stands for it: over a corner of the page, so that nothing else moves, on the side where the selected thing is not.
+import { select } from '../../state/actions.ts';
+import { useChoices, type Selection } from '../../state/choices.ts';
+import { PanelClose } from '../../kit/Panel.tsx';
+import { Inspector } from './Inspector.tsx';
+
+export function FloatingInspector() {
+  const left = isRight(useChoices((c) => c.selection));
+  return (
+    <div className="floating-inspector" data-left={left || undefined} data-part="inspector">
+      <PanelClose value={() => select(null)}>
+        <Inspector />
+      </PanelClose>
+    </div>
+  );
+}
+
+/** Whether it stands in the right half of the window. */
+function isRight(selection: Selection | null): boolean {
+  const box = document.querySelector(`.stage-picture ${placeOf(selection)}`)?.getBoundingClientRect();
+  return box !== undefined && box.left + box.width / 2 > window.innerWidth / 2;
+}
+
+function placeOf(selection: Selection | null): string {
+  if (selection?.kind === 'flight') return `[data-flight="${selection.flight}"]`;
+  if (selection?.kind === 'client') return `[data-client="${selection.client}"]`;
+  return selection !== null && 'node' in selection ? `[data-card="${selection.node}"]` : 'none';
+}

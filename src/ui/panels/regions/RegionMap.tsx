@@ -1,0 +1,69 @@
+// A sketch of the world with the cloud regions as buttons, and who is in each.
+import { nameOf } from '../../../base/units.ts';
+import { joinWords } from '../../../base/words.ts';
+import { CLOUD_REGIONS, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
+import type { Config } from '../../../core/sim/config.ts';
+import { regionLabel, regionOf, regionsOf } from '../../../core/sim/regions.ts';
+import { addressesOf, pairsOf } from './edits.ts';
+
+/** Degrees east and degrees south, like everything on this map. */
+const PLACES: Readonly<Record<CloudRegion, readonly [number, number]>> = {
+  'west-us': [-122, -38],
+  'east-us': [-78, -37],
+  'brazil-south': [-47, 23],
+  'west-europe': [5, -52],
+  'central-india': [74, -19],
+  'southeast-asia': [104, -1],
+  'japan-east': [140, -36],
+  'australia-east': [151, 34],
+};
+const VIEW = { x: -150, y: -78, width: 328, height: 140 };
+const LAND = [
+  'M-150-70-125-70-95-68-94-59-80-52-77-62-65-59-56-52-70-43-81-31-80-25-85-30-97-28-96-19-87-21-83-11-77-8-85-10-105-19-117-32-124-40-124-49-137-59-150-60Z',
+  'M-77-8-72-12-60-8-50 0-35 6-41 22-48 26-57 37-66 45-68 55-75 50-70 19-81 5Z',
+  'M-6-35 10-37 19-31 32-31 43-11 51-11 39 5 40 15 28 33 19 34 12 17 13 9 9-4-8-4-17-14-16-23Z',
+  'M-9-37-9-43-1-44-4-48 8-54 20-55 22-64 14-56 5-60 22-70 45-67 100-76 178-69 178-63 157-52 158-61 137-55 140-48 127-39 118-39 122-29 107-20 109-12 100-13 104-1 98-9 91-22 80-15 77-8 72-21 57-26 59-22 44-13 34-29 36-36 23-38 13-45 3-43-2-37Z',
+  'M114 22 131 12 140 17 142 11 153 27 149 38 140 37 131 31 115 34Z',
+  'M130-32 140-35 144-44 141-44 137-37ZM-5-50 1-51-3-58-6-57ZM96-5 106 4 115 8 104 6ZM109-1 117-7 116 4 110 3Z',
+].join('');
+/** More names than these are counted. */
+const NAMED = 2;
+
+interface RegionMapProps {
+  readonly config: Config;
+  /** Who a press moves: `n2`. */
+  readonly who: string;
+  readonly disabled: boolean;
+  readonly onPress: (region: CloudRegion) => void;
+}
+
+export function RegionMap({ config, who, disabled, onPress }: RegionMapProps) {
+  const placed = addressesOf(config);
+  return (
+    <div className="region-map" role="group" aria-label="Map of regions">
+      <svg viewBox={Object.values(VIEW).join(' ')} aria-hidden>
+        <path className="region-land" d={LAND} />
+        {pairsOf(regionsOf(config).filter(isCloudRegion)).map(([a, b]) => (
+          <path key={a + b} className="region-link" d={`M${PLACES[a].join(' ')} ${PLACES[b].join(' ')}`} />
+        ))}
+      </svg>
+      {CLOUD_REGIONS.map((region) => {
+        const [x, y] = PLACES[region];
+        const names = placed.filter((a) => regionOf(config, a) === region).map(nameOf);
+        const label = `Move ${who} to ${regionLabel(region)}${names.length === 0 ? '' : `. Now there: ${joinWords(names)}`}`;
+        return (
+          <button
+            key={region}
+            type="button"
+            style={{ left: `${((x - VIEW.x) / VIEW.width) * 100}%`, top: `${((y - VIEW.y) / VIEW.height) * 100}%` }}
+            aria-label={label}
+            title={label}
+            data-names={(names.length > NAMED ? `${names[0]!} +${names.length - 1}` : names.join(' ')) || undefined}
+            disabled={disabled}
+            onClick={() => onPress(region)}
+          />
+        );
+      })}
+    </div>
+  );
+}

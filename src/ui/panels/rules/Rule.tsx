@@ -1,0 +1,27 @@
+// One rule of SPEC.md, in its words.
+import paxos from '../../../protocols/paxos/SPEC.md?raw';
+import raft from '../../../protocols/raft/SPEC.md?raw';
+import { parseInline } from '../../../core/markdown/markup.ts';
+import { ALL_CHECK_TITLES } from '../../../core/checks/wording.ts';
+import type { ProtocolName } from '../../../core/sim/config.ts';
+import { Markup } from '../../kit/Markup.tsx';
+import { rulesIn } from './rules.ts';
+import './rules.css';
+
+const RULES = { 'multi-paxos': rulesIn(paxos), raft: rulesIn(raft) };
+
+export function Rule({ code, protocol = 'multi-paxos' }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
+  const check = ALL_CHECK_TITLES[code];
+  const rule = RULES[protocol].get(code) ?? (check && { code, about: 'A check', text: check });
+  if (!rule) return null;
+  return (
+    <section className="rule">
+      <h3>
+        <span className="mono">{rule.code}</span> {rule.about}
+      </h3>
+      <p>
+        <Markup nodes={parseInline(rule.text)} />
+      </p>
+    </section>
+  );
+}

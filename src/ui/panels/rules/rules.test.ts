@@ -1,0 +1,26 @@
+// Every rule that an event names can be read in the page.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { rulesIn } from './rules.ts';
+
+const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
+const rules = rulesIn(read('protocols/paxos/SPEC.md'));
+
+it('has the text and the heading of each rule', () => {
+  expect(rules.get('L3')).toEqual({ code: 'L3', about: 'Leader', text: expect.stringMatching(/^For each slot .*\. \[PMS §3\]/) });
+  for (const { text } of rules.values()) expect(text).toMatch(/^\S[^\n]{20,}[.\])]$/);
+});
+
+it('has all that the events name', () => {
+  const named = new Set(
+    [...read('core/narration/testdata/sentences.txt').matchAll(/\. \[((?:[A-Z]\d+ ?)+)\] ·/g)].flatMap((m) => m[1]!.split(' ')),
+  );
+  expect(named.size).toBeGreaterThan(30);
+  for (const code of named) expect([...rules.keys()]).toContain(code);
+});
+
+it.each(['paxos', 'raft'])('reads the %s rules with CRLF line endings', (protocol) => {
+  const spec = read(`protocols/${protocol}/SPEC.md`).replaceAll('\r\n', '\n');
+  expect(rulesIn(spec).size).toBeGreaterThan(10);
+  expect(rulesIn(spec.replaceAll('\n', '\r\n'))).toEqual(rulesIn(spec));
+});

@@ -1,0 +1,212 @@
+// The picture: links, messages, cards, clients, in one SVG that is as large as its panel. React draws what stands; painters move the rest.
+import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
+import { hoverCommand, select } from '../../state/actions.ts';
+import { useChoices } from '../../state/choices.ts';
+import { frameSource, latestFrame, VERY_FAST, type FrameSource } from '../../state/frame-source.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { isCutOff } from '../../../core/view/card.ts';
+import { heldDrop, isAside, textUnit } from '../../../core/view/flights.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { layoutStage, type StageSize } from '../../../core/view/layout.ts';
+import { isDeposed, leaderSentence } from '../../../core/view/stage-text.ts';
+import { useReducedMotion } from '../../kit/reduced-motion.ts';
+import { Asking, Clients } from './Clients.tsx';
+import { paintCards } from './cards-painter.ts';
+import { FlightsPainter } from './flights-painter.ts';
+import { Flows } from './Flows.tsx';
+import { HeldChip } from './HeldChip.tsx';
+import { Links } from './Links.tsx';
+import { NodeCard } from './NodeCard.tsx';
+import { NodeTags } from './NodeTags.tsx';
+import { tagUnit } from '../../../core/view/tags.ts';
+import { groupClients } from '../../../core/view/places.ts';
+import { makeScene, refLayer, type Scene } from './scene.ts';
+import { targetOf } from './stage-menu.ts';
+
+export interface StagePictureProps {
+  readonly frame: Frame;
+  readonly size: StageSize;
+  readonly flows: boolean;
+  /** Absent: the run of the page, in which things can be selected. */
+  readonly source?: FrameSource;
+}
+
+export function StagePicture({ frame, size, flows, source = frameSource }: StagePictureProps) {
+  const [scene] = useState(() => makeScene(source));
+  const own = source === frameSource;
+  const brief = useRunState((s) => !own || s.playing);
+  const selection = useChoices((c) => (own ? c.selection : null));
+  const lit = useChoices((c) => (own ? c.hoverCommand : ''));
+  const hovered = useChoices((c) => (own ? c.hoverFlight : null));
+  const groups = useMemo(() => groupClients(frame.clients), [frame.clients]);
+  const nodeIds = frame.nodes.map((n) => n.id).join();
+  const clientIds = groups.map((g) => g.client).join();
+  const layout = useMemo(
+    () => layoutStage(size, nodeIds.split(',').map(Number), clientIds === '' ? 0 : clientIds.split(',').length),
+    [size, nodeIds, clientIds],
+  );
+  const still = useReducedMotion();
+  const unforeseen = useChoices((c) => c.lecture === 'hall' || c.lecture === 'projector');
+  const selectedFlight = selection?.kind === 'flight' ? selection.flight : null;
+  const pointed = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selectedFlight) ?? null;
+  const pointedFlight = pointed?.id ?? null;
+  useLayoutEffect(() => {
+    // Which clients there are is all that counts here, not what they do.
+    const clientIndex = new Map(clientIds === '' ? [] : clientIds.split(',').map((client, i) => [Number(client), i]));
+    Object.assign(scene, { layout, clientIndex, version: scene.version + 1 });
+    scene.source.invalidate();
+  }, [scene, layout, clientIds]);
+  useLayoutEffect(() => {
+    Object.assign(scene, { flows, still, unforeseen, selectedFlight, pointedFlight, litCommand: lit });
+    scene.source.invalidate();
+  }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, lit]);
+  usePainters(scene, frame);
+  const unit = textUnit(layout);
+  return (
+    <svg
+      className="stage-picture"
+      width={size.width}
+      height={size.height}
+      role="group"
+      aria-label={`Cluster: ${leaderSentence(frame)}`}
+      data-points={(pointed !== null && !flows) || undefined}
+      {...(own ? handlers : {})}
+    >
+      <Defs />
+      <Links frame={frame} layout={layout} unit={unit} />
+      <Asking groups={groups} layout={layout} />
+      {flows && <Flows frame={frame} groups={groups} layout={layout} unit={unit} part="lines" />}
+      <g ref={refLayer(scene, 'ways')} aria-hidden />
+      <g role="group" aria-label="Nodes">
+        {frame.nodes.map((n) => (
+          <NodeCard
+            key={n.id}
+            node={n}
+            cells={frame.strip?.rows.find((r) => r.node === n.id)?.cells ?? []}
+            box={layout.nodes.get(n.id)!}
+            unit={layout.unit}
+            detail={layout.detail}
+            selected={selection?.kind === 'node' && selection.node === n.id}
+            litCommand={lit}
+            cutOff={isCutOff(n, frame.nodes.length)}
+            deposed={isDeposed(n, frame)}
+            aside={isAside(pointed, n.id)}
+            brief={brief}
+            scene={scene}
+          />
+        ))}
+      </g>
+      <Clients
+        frame={frame}
+        groups={groups}
+        layout={layout}
+        selected={selection?.kind === 'client' ? selection.client : null}
+        litCommand={lit}
+        pointed={pointed}
+        brief={brief}
+        scene={scene}
+      />
+      {flows && <Flows frame={frame} groups={groups} layout={layout} unit={unit} part="counts" />}
+      <g ref={refLayer(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
+      {/* Above what flies: a message that sets out or arrives must not cover what a tag says. */}
+      <g className="stage-tags">
+        {frame.nodes
+          .filter((n) => n.disk.heldCount > 0)
+          .map((n) => (
+            <HeldChip
+              key={n.id}
+              node={n}
+              box={layout.nodes.get(n.id)!}
+              unit={layout.unit}
+              words={layout.detail === 'full'}
+              drop={heldDrop(layout.nodes.get(n.id)!, layout)}
+            />
+          ))}
+        {frame.nodes.map((n) => (
+          <NodeTags
+            key={n.id}
+            node={n}
+            box={layout.nodes.get(n.id)!}
+            unit={tagUnit(layout.unit, size.text)}
+            detail={layout.detail}
+            scene={scene}
+          />
+        ))}
+      </g>
+    </svg>
+  );
+}
+
+/** After what the painters read of the scene has been laid out. */
+function usePainters(scene: Scene, drawn: Frame): void {
+  useLayoutEffect(() => {
+    const flights = new FlightsPainter();
+    return scene.source.onPaint((frame, t) => flights.paint(frame, t, scene));
+  }, [scene]);
+  // In very fast play the bars would only flicker: they change together with their cards.
+  const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= VERY_FAST);
+  useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintCards(frame, t, scene))), [scene, veryFast]);
+  useLayoutEffect(() => {
+    if (veryFast) paintCards(drawn, drawn.at, scene);
+  });
+}
+
+function Defs() {
+  return (
+    <defs>
+      <pattern id="stage-hatch" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect className="stage-hatch-ground" width="5" height="5" />
+        <rect className="stage-hatch-line" width="2.2" height="5" />
+      </pattern>
+    </defs>
+  );
+}
+
+// One set of handlers for all that stands and flies here: what it was is read from the element.
+const handlers = {
+  onClick(e: MouseEvent) {
+    const target = targetOf(meant(e));
+    select(target?.kind === 'link' ? null : target);
+  },
+  onKeyDown(e: KeyboardEvent) {
+    const target = targetOf(e.target);
+    if (target === null || target.kind === 'link' || (e.key !== 'Enter' && e.key !== ' ')) return;
+    e.preventDefault();
+    e.stopPropagation();
+    select(target);
+  },
+  onPointerOver: point,
+  onPointerMove: point,
+  onPointerLeave() {
+    hoverCommand('');
+  },
+};
+
+const pointer = { x: Number.NaN, y: Number.NaN };
+
+/** What flies past under a pointer that rests is not pointed at. */
+function point(e: PointerEvent): void {
+  const { clientX: x, clientY: y } = e;
+  const rests = x === pointer.x && y === pointer.y;
+  Object.assign(pointer, { x, y });
+  const target = targetOf(meant(e));
+  const flight = target?.kind === 'flight' ? target.flight : null;
+  if (rests && flight !== null && flight !== useChoices.getState().hoverFlight) hoverCommand('');
+  else hoverCommand(commandUnder(target), flight);
+}
+
+/** A tag may cover a message that has just set out: where the pointer is on both, the message is meant. */
+function meant({ target, clientX, clientY }: MouseEvent): EventTarget | null {
+  if (!(target instanceof Element) || target.closest('[data-tag-of]') === null) return target;
+  return document.elementsFromPoint(clientX, clientY).find((e) => e.closest('[data-flight]') !== null) ?? target;
+}
+
+/** The command of the message or client under the pointer, whose way is then lit everywhere. */
+function commandUnder(target: ReturnType<typeof targetOf>): string {
+  const frame = latestFrame();
+  if (target === null || frame === null) return '';
+  if (target.kind === 'flight') return frame.flights.find((f) => f.id === target.flight)?.command ?? '';
+  if (target.kind !== 'client') return '';
+  const c = frame.clients.find((x) => x.id === target.client && x.state !== 'idle');
+  return c === undefined ? '' : `${c.name}#${c.sequence}`;
+}

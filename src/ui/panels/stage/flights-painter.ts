@@ -1,0 +1,219 @@
+// Paints the messages under way: makes, moves and removes their elements inside one group that React leaves to it. One element a message,
+// kept while it flies; position and opacity are functions of (frame, virtual time).
+//   frame source → paint(frame, t) → path from the layout → place on it → labels that avoid one another
+import { FLIGHT_SIZE, groundOf, hangingRects, textUnit, TRANSFER_SIZE } from '../../../core/view/flights.ts';
+import { flightWords } from '../../../core/view/stage-text.ts';
+import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
+import { pointOn, svgPath, type Path } from '../../../core/view/ground.ts';
+import { progressOf, threePlaces, visibilityOf } from '../../../core/view/motion.ts';
+import { ballotColour, shapeOutline } from '../../../core/view/palette.ts';
+import { placeLabels, type Label } from '../../../core/view/label-places.ts';
+import { boxOf } from '../../../core/view/places.ts';
+import { pathOf } from '../../../core/view/ways.ts';
+import type { Scene } from './scene.ts';
+
+const SVG = 'http://www.w3.org/2000/svg';
+/** Half of what can be pressed of a message, in units of small text. */
+const HIT = 1.25;
+
+type Unsaid = Pick<Label, 'x' | 'y' | 'unit'>;
+
+interface Item {
+  readonly of: FlightFrame;
+  readonly root: SVGGElement;
+  readonly way: SVGPathElement;
+  readonly body: SVGGElement;
+  readonly sign: SVGPathElement;
+  /** What has come over of a checkpoint; null for every other message. */
+  readonly over: SVGRectElement | null;
+  readonly ring: SVGCircleElement;
+  readonly hit: SVGCircleElement;
+  readonly label: SVGTextElement;
+  path: Path | null;
+  version: number;
+  /** What its attributes were made from, to write them only when they change. */
+  looks: string;
+  /** What is lost fades, its label with it. */
+  visibility: string;
+  labelAt: string;
+}
+
+export class FlightsPainter {
+  #items = new Map<number, Item>();
+  #layer: SVGGElement | null = null;
+  /** Above every message and its way, so that nothing crosses a word. */
+  #labels: SVGGElement | null = null;
+
+  paint(frame: Frame, t: number, scene: Scene): void {
+    if (scene.flights === null || scene.ways === null || scene.layout === null) return;
+    if (this.#layer !== scene.flights) this.#reset(scene.flights, scene.ways);
+    const flights = scene.flows ? [] : frame.flights;
+    const labels: Label[] = [];
+    const unsaid: Unsaid[] = [];
+    let pointed: Label | null = null;
+    const seen = new Set<number>();
+    for (const f of flights) {
+      const item = this.#itemOf(f) ?? this.#make(f, scene.flights, scene.ways);
+      seen.add(f.id);
+      const label = this.#place(f, item, t, scene, labels, unsaid);
+      if (f.id === scene.pointedFlight) pointed = label;
+    }
+    for (const item of this.#items.values()) if (!seen.has(item.of.id)) this.#remove(item);
+    for (const { key, x, y, shown } of placeLabels(labels, scene.layout, hangingRects(frame, scene.layout), unsaid, pointed))
+      this.#label(this.#items.get(key)!, x, y, shown);
+  }
+
+  // Another run, or another branch, has other messages under the same numbers.
+  #itemOf(f: FlightFrame): Item | undefined {
+    const item = this.#items.get(f.id);
+    if (item === undefined || sameMessage(item.of, f)) return item;
+    this.#remove(item);
+    return undefined;
+  }
+
+  #remove({ of, root, way, label }: Item): void {
+    for (const part of [root, way, label]) part.remove();
+    this.#items.delete(of.id);
+  }
+
+  #reset(layer: SVGGElement, ways: SVGGElement): void {
+    this.#layer = layer;
+    this.#items.clear();
+    layer.replaceChildren();
+    ways.replaceChildren();
+    this.#labels = make('g', 'stage-flight-labels', layer);
+    // The messages say the same to those who do not see it.
+    this.#labels.setAttribute('aria-hidden', 'true');
+  }
+
+  #make(f: FlightFrame, layer: SVGGElement, ways: SVGGElement): Item {
+    const root = make('g', 'stage-flight', layer);
+    layer.insertBefore(root, this.#labels);
+    const way = make('path', 'stage-flight-way', ways);
+    const colour = ballotColour(f.ballot);
+    for (const part of [root, way]) {
+      part.setAttribute('data-kind', f.answer ? 'answer' : 'question');
+      part.setAttribute('data-shape', f.shape);
+      part.style.setProperty('--flight', colour);
+    }
+    root.setAttribute('role', 'button');
+    root.setAttribute('data-flight', String(f.id));
+    const body = make('g', 'stage-flight-body', root);
+    const hit = make('circle', 'stage-flight-hit', body);
+    const ring = make('circle', 'stage-flight-ring', body);
+    const sign = make('path', 'stage-flight-sign', body);
+    const over = f.type === 'InstallCheckpoint' ? make('rect', 'stage-flight-over', body) : null;
+    const label = make('text', 'stage-flight-label', this.#labels!);
+    label.style.setProperty('--flight', colour);
+    label.textContent = f.label;
+    label.setAttribute('opacity', '0');
+    const item: Item = {
+      of: f,
+      root,
+      way,
+      body,
+      sign,
+      over,
+      ring,
+      hit,
+      label,
+      path: null,
+      version: -1,
+      looks: '',
+      visibility: '1',
+      labelAt: '',
+    };
+    this.#items.set(f.id, item);
+    return item;
+  }
+
+  /** Its label, which heartbeats have only while they are pointed at; null: it has no way here. */
+  #place(f: FlightFrame, item: Item, t: number, scene: Scene, labels: Label[], unsaid: Unsaid[]): Label | null {
+    const layout = scene.layout!;
+    if (item.version !== scene.version) this.#trace(f, item, scene);
+    if (item.path === null) {
+      item.root.setAttribute('display', 'none');
+      item.way.setAttribute('display', 'none');
+      this.#label(item, 0, 0, false);
+      return null;
+    }
+    this.#look(f, item, scene);
+    const p = progressOf(f, t);
+    const at = pointOn(item.path, scene.still ? threePlaces(p) : p);
+    item.body.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`);
+    if (item.over !== null) fillUp(item.over, textUnit(layout), p);
+    item.visibility = scene.unforeseen ? '1' : visibilityOf(f, t).toFixed(2);
+    item.root.setAttribute('opacity', item.visibility);
+    item.way.setAttribute('opacity', item.visibility);
+    const label = { key: f.id, text: f.label, x: at.x, y: at.y, unit: textUnit(layout) };
+    if (f.shape !== 'heartbeat') labels.push(label);
+    else {
+      this.#label(item, 0, 0, false);
+      unsaid.push(label);
+    }
+    return label;
+  }
+
+  // The path and all that depends on the layout alone.
+  #trace(f: FlightFrame, item: Item, scene: Scene): void {
+    const layout = scene.layout!;
+    const from = boxOf(layout, scene.clientIndex, f.from);
+    const to = boxOf(layout, scene.clientIndex, f.to);
+    item.version = scene.version;
+    item.path = from === undefined || to === undefined ? null : pathOf(f, from, to, groundOf(layout));
+    if (item.path === null) return;
+    const unit = textUnit(layout);
+    item.root.removeAttribute('display');
+    item.way.removeAttribute('display');
+    item.way.setAttribute('d', svgPath(item.path));
+    item.sign.setAttribute('d', shapeOutline(f.shape, unit * (item.over === null ? FLIGHT_SIZE : TRANSFER_SIZE)));
+    item.ring.setAttribute('r', String(unit * (item.over === null ? 1.15 : 1.9)));
+    item.hit.setAttribute('r', String(unit * HIT));
+    item.label.style.fontSize = `${unit}px`;
+  }
+
+  #look(f: FlightFrame, item: Item, scene: Scene): void {
+    const selected = scene.selectedFlight === f.id;
+    const lit = scene.litCommand !== '' && scene.litCommand === f.command;
+    const pointed = scene.pointedFlight === f.id;
+    const looks = `${selected} ${lit} ${pointed} ${f.arrivesAt} ${f.waits}`;
+    if (looks === item.looks) return;
+    item.looks = looks;
+    for (const part of [item.root, item.way, item.label]) {
+      part.toggleAttribute('data-selected', selected);
+      part.toggleAttribute('data-lit', lit);
+      part.toggleAttribute('data-pointed', pointed);
+    }
+    item.root.toggleAttribute('data-waits', f.waits !== undefined);
+    item.root.setAttribute('aria-pressed', String(selected));
+    item.root.setAttribute('aria-label', flightWords(f));
+    item.root.setAttribute('tabindex', selected ? '0' : '-1');
+  }
+
+  #label(item: Item, x: number, y: number, shown: boolean): void {
+    const at = shown ? `translate(${x.toFixed(1)} ${y.toFixed(1)})` : '';
+    if (`${at}${item.visibility}` === item.labelAt) return;
+    item.labelAt = `${at}${item.visibility}`;
+    item.label.setAttribute('opacity', shown ? item.visibility : '0');
+    if (shown) item.label.setAttribute('transform', at);
+  }
+}
+
+const sameMessage = (a: FlightFrame, b: FlightFrame): boolean =>
+  a === b || (a.sentAt === b.sentAt && a.from === b.from && a.to === b.to && a.type === b.type && a.label === b.label);
+
+/** A square that is full up to the share that has come over. */
+function fillUp(over: SVGRectElement, unit: number, share: number): void {
+  const half = unit * TRANSFER_SIZE * 0.9;
+  over.setAttribute('x', String(-half));
+  over.setAttribute('y', (half - 2 * half * share).toFixed(1));
+  over.setAttribute('width', String(2 * half));
+  over.setAttribute('height', (2 * half * share).toFixed(1));
+}
+
+function make<K extends keyof SVGElementTagNameMap>(tag: K, className: string, parent: SVGElement): SVGElementTagNameMap[K] {
+  const element = document.createElementNS(SVG, tag) as SVGElementTagNameMap[K];
+  element.setAttribute('class', className);
+  parent.append(element);
+  return element;
+}

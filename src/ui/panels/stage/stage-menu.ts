@@ -1,0 +1,126 @@
+// What can be done with the thing under the pointer, or under the focus: the items of the stage's context menu.
+import { Plus, PowerOff, Unlink, Waypoints } from 'lucide-react';
+import { addNode, crash, input, inputs } from '../../state/actions.ts';
+import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import { flightWords, stateWords } from '../../../core/view/stage-text.ts';
+import type { MenuItem } from '../../kit/menu.ts';
+import { diskActs, flightActs, MEND_LINKS, nodeActs, type Act } from './acts.ts';
+
+export type Target =
+  | { readonly kind: 'node'; readonly node: number }
+  | { readonly kind: 'flight'; readonly flight: number }
+  | { readonly kind: 'client'; readonly client: number }
+  | { readonly kind: 'link'; readonly a: number; readonly b: number }
+  | null;
+
+/** What an element of the stage belongs to. */
+export function targetOf(element: EventTarget | null): Target {
+  const found =
+    element instanceof Element ? element.closest<SVGElement>('[data-card],[data-tag-of],[data-flight],[data-client],[data-link]') : null;
+  if (found === null) return null;
+  const { card = found.dataset['tagOf'], flight, client, link } = found.dataset;
+  if (link !== undefined) {
+    const [a, b] = link.split('-').map(Number);
+    return { kind: 'link', a: a!, b: b! };
+  }
+  if (card !== undefined) return { kind: 'node', node: Number(card) };
+  if (flight !== undefined) return { kind: 'flight', flight: Number(flight) };
+  return client === undefined ? null : { kind: 'client', client: Number(client) };
+}
+
+export function menuFor(target: Target, frame: Frame | null, readOnly: boolean): readonly MenuItem[] {
+  if (frame === null) return [];
+  const items = itemsFor(target, frame);
+  if (!readOnly) return items;
+  return [
+    ...items.map((i) => (typeof i === 'object' && 'run' in i ? { ...i, disabled: true } : i)),
+    { heading: 'This run is open elsewhere: it can be looked at only.' },
+  ];
+}
+
+function itemsFor(target: Target, frame: Frame): readonly MenuItem[] {
+  if (target?.kind === 'node') {
+    const node = frame.nodes.find((n) => n.id === target.node);
+    if (node !== undefined) return nodeItems(node, frame);
+  }
+  if (target?.kind === 'flight') return flightItems(target.flight, frame);
+  if (target?.kind === 'link') return linkItems(target.a, target.b, frame);
+  return clusterItems(frame);
+}
+
+/** Where nothing in particular is pressed: what can be done with all of it. */
+const clusterItems = (frame: Frame): readonly MenuItem[] => [
+  { heading: 'The cluster' },
+  {
+    label: frame.leader === null ? 'Crash the leader' : `Crash the leader, n${frame.leader.node}`,
+    sentence: frame.leader === null ? 'Nobody leads now.' : 'Another node will start an election.',
+    icon: PowerOff,
+    keys: 'crashLeader',
+    danger: frame.leader !== null,
+    disabled: frame.leader === null,
+    run: () => void (frame.leader !== null && crash(frame.leader.node)),
+  },
+  healItem(frame),
+  {
+    label: 'Add a node',
+    sentence: 'With an empty disk. It is a learner until it is made a member.',
+    icon: Plus,
+    run: () => void addNode(),
+  },
+];
+
+// Both ways first; one way is what makes a failure detector and a leader disagree.
+function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
+  const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
+  const oneWay = (from: number, to: number): MenuItem =>
+    cut(from, to)
+      ? { label: `Mend n${from} to n${to}`, icon: Waypoints, run: () => void input({ kind: 'mend', from, to }) }
+      : {
+          label: `Cut n${from} to n${to} ${cut(to, from) ? 'too' : 'only'}`,
+          sentence: `n${to} no longer hears n${from}.`,
+          icon: Unlink,
+          run: () => void input({ kind: 'cut', from, to }),
+        };
+  const whole = cut(a, b) && cut(b, a);
+  const both = (kind: 'cut' | 'mend'): Promise<void> =>
+    inputs([
+      { kind, from: a, to: b },
+      { kind, from: b, to: a },
+    ]);
+  return [
+    { heading: `The link between n${a} and n${b}` },
+    whole
+      ? { label: 'Mend it', icon: Waypoints, run: () => void both('mend') }
+      : { label: 'Cut it, both ways', icon: Unlink, danger: true, run: () => void both('cut') },
+    oneWay(a, b),
+    oneWay(b, a),
+    'line',
+    healItem(frame),
+  ];
+}
+
+const asItem = ({ label, says, icon, keys, look, off, run }: Act): MenuItem => ({
+  label,
+  sentence: says,
+  icon,
+  keys,
+  danger: look === 'danger',
+  disabled: off === true,
+  run: () => void run(),
+});
+
+const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
+  { heading: `n${node.id}, ${stateWords(node)}` },
+  ...nodeActs(node, frame).map(asItem),
+  { heading: 'Its disk' },
+  ...diskActs(node).map(asItem),
+];
+
+const healItem = ({ cuts }: Frame): MenuItem =>
+  asItem(cuts.length > 0 ? MEND_LINKS : { ...MEND_LINKS, off: true, says: 'No link is cut.' });
+
+function flightItems(id: number, frame: Frame): readonly MenuItem[] {
+  const f = frame.flights.find((x) => x.id === id);
+  if (f === undefined) return [{ heading: 'This message has ended its way.' }];
+  return [{ heading: flightWords(f) }, ...flightActs(id, f.waits !== undefined).map(asItem)];
+}

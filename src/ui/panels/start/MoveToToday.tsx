@@ -1,0 +1,25 @@
+// A run of an earlier engine: what that means, and the way to today’s.
+import { useState } from 'react';
+import { moveToToday } from '../../state/files.ts';
+import { Button } from '../../kit/Button.tsx';
+import '../../../features/runs/ui/runs.css';
+
+export function MoveToToday({ version }: { readonly version: number }) {
+  const [moving, setMoving] = useState(false);
+  const go = async (): Promise<void> => {
+    setMoving(true);
+    await moveToToday();
+    setMoving(false);
+  };
+  return (
+    <>
+      <p className="runs-intro">
+        Engine {version} made this run and goes on with it, so that it stays as it was. Newer rules and tools need today’s engine. There the
+        same inputs may lead to other events; the run as it is stays among My runs.
+      </p>
+      <Button disabled={moving} onClick={() => void go()}>
+        {moving ? 'One moment' : 'Move to today’s engine'}
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+// A run that begins with a table: what each acceptor has promised and voted for, as exams and incident reports give it.
+import { useState } from 'react';
+import { Play } from 'lucide-react';
+import { openScenario } from '../../state/actions.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import { Segmented } from '../../kit/Segmented.tsx';
+import { Status } from '../../kit/Status.tsx';
+import { uncoverStage } from '../../kit/layout-mode.ts';
+import { EMPTY_ROW, EXAMPLE, refuseVotes, votesScenario, type VotesRow } from './votes-table.ts';
+import './votes.css';
+
+const SIZES = [3, 5, 7];
+const COLUMNS: readonly { readonly field: keyof VotesRow; readonly name: string; readonly example: string }[] = [
+  { field: 'promised', name: 'Promised', example: '3.n1' },
+  { field: 'ballot', name: 'Voted in', example: '3.n1' },
+  { field: 'value', name: 'For', example: 'x' },
+];
+
+export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
+  const [rows, setRows] = useState<readonly VotesRow[]>(() => Array.from({ length: 5 }, () => EMPTY_ROW));
+  const isEmpty = rows.every((row) => Object.values(row).join('') === '');
+  const refusal = refuseVotes(rows);
+  const put = (place: number, field: keyof VotesRow, text: string): void =>
+    setRows(rows.map((row, i) => (i === place ? { ...row, [field]: text } : row)));
+  const begin = async (): Promise<void> => {
+    const opened = await openScenario('Votes from a table', votesScenario(rows));
+    if (!opened.ok) return;
+    onClose();
+    uncoverStage();
+  };
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title="Start from a table of votes"
+      text="What each node has on its disk for slot 1. A ballot is a round and a node: 3.n1. Leave out what a node does not hold."
+      actions={
+        <>
+          <Button look="quiet" onClick={() => setRows(EXAMPLE)}>
+            Fill in an example
+          </Button>
+          <Button look="primary" icon={Play} disabled={isEmpty || refusal !== ''} onClick={() => void begin()}>
+            Start
+          </Button>
+        </>
+      }
+    >
+      <Segmented
+        label="Nodes"
+        value={String(rows.length)}
+        options={SIZES.map((n) => ({ value: String(n), label: String(n) }))}
+        onChange={(n) => setRows(Array.from({ length: Number(n) }, (_, i) => rows[i] ?? EMPTY_ROW))}
+      />
+      <table className="votes">
+        <thead>
+          <tr>
+            <th scope="col">Node</th>
+            {COLUMNS.map(({ field, name }) => (
+              <th key={field} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, i) => (
+            <tr key={i}>
+              <th scope="row">n{i + 1}</th>
+              {COLUMNS.map(({ field, name, example }) => (
+                <td key={field}>
+                  <input
+                    className="kit-input mono"
+                    aria-label={`n${i + 1}, ${name.toLowerCase()}`}
+                    placeholder={example}
+                    autoComplete="off"
+                    spellCheck={false}
+                    value={row[field]}
+                    onChange={(e) => put(i, field, e.target.value)}
+                  />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <Status className="kit-sentence" data-tone={refusal === '' ? undefined : 'bad'}>
+        {refusal}
+      </Status>
+    </Dialog>
+  );
+}

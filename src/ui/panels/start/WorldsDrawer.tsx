@@ -1,0 +1,120 @@
+// The ready worlds, by group: each begins where something is about to happen. The one at hand is marked, and says what to try in it.
+import { lazy, Suspense, useState } from 'react';
+import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
+import { WORLDS, type ReadyWorld } from '../../../core/scenario/worlds.ts';
+import { openStanding, play } from '../../state/actions.ts';
+import { useChoices } from '../../state/choices.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { Button } from '../../kit/Button.tsx';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { TextField } from '../../kit/Field.tsx';
+import { uncoverStage } from '../../kit/layout-mode.ts';
+import { findWorlds, groupWorlds } from './find-worlds.ts';
+import './start.css';
+
+const VotesDialog = lazy(async () => ({ default: (await import('./VotesDialog.tsx')).VotesDialog }));
+
+export function WorldsDrawer() {
+  const [search, setSearch] = useState('');
+  const [typesVotes, setTypesVotes] = useState(false);
+  const title = useRunState((s) => s.run?.title ?? '');
+  const found = findWorlds(WORLDS, search);
+  return (
+    <div className="worlds">
+      <div className="worlds-head">
+        <TextField
+          label="Search the worlds"
+          bare
+          placeholder={`Search ${WORLDS.length} worlds`}
+          value={search}
+          onChange={(e) => setSearch(e.target.value)}
+        />
+        <Button icon={SlidersHorizontal} tooltip="A world of your own: nodes, network, disks, clients" onClick={openSettings}>
+          New
+        </Button>
+      </div>
+      <Button size="sm" look="quiet" icon={Table2} onClick={() => setTypesVotes(true)}>
+        Start from a table of votes
+      </Button>
+      {typesVotes && (
+        <Suspense fallback={null}>
+          <VotesDialog onClose={() => setTypesVotes(false)} />
+        </Suspense>
+      )}
+      {found.length === 0 && (
+        <EmptyState
+          title="No world has these words"
+          text="Titles, descriptions and groups are searched."
+          action={
+            <Button size="sm" onClick={() => setSearch('')}>
+              Show all worlds
+            </Button>
+          }
+        />
+      )}
+      {groupWorlds(found).map(({ group, worlds }) => (
+        <section key={group} aria-label={group}>
+          <h3 className="worlds-group">{group}</h3>
+          <ul className="worlds-list">
+            {worlds.map((world) => (
+              <WorldCard key={world.id} world={world} current={world.title === title} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+function WorldCard({ world, current }: { readonly world: ReadyWorld; readonly current: boolean }) {
+  const open = async (): Promise<void> => {
+    const opened = await openStanding(world.title, world.text);
+    if (opened.ok) uncoverStage();
+  };
+  return (
+    <li className="world" data-current={current || undefined}>
+      <button type="button" className="world-open" aria-current={current} onClick={() => void open()}>
+        <span className="world-title">
+          {world.title}
+          {current && <span className="world-here">here</span>}
+        </span>
+        <span className="world-about">{world.about}</span>
+      </button>
+      {current && <Tries world={world} onAgain={() => void open()} />}
+    </li>
+  );
+}
+
+function Tries({ world, onAgain }: { readonly world: ReadyWorld; readonly onAgain: () => void }) {
+  const playing = useRunState((s) => s.playing);
+  return (
+    <div className="world-tries">
+      {world.tries.length > 0 && (
+        <>
+          <h4>To try</h4>
+          <ol>
+            {world.tries.map((t) => (
+              <li key={t}>{t}</li>
+            ))}
+          </ol>
+        </>
+      )}
+      <div className="world-acts">
+        {!playing && (
+          <Button size="sm" look="primary" icon={Play} keys="play" onClick={() => void play()}>
+            Play it
+          </Button>
+        )}
+        <Button size="sm" icon={RotateCcw} onClick={onAgain}>
+          Begin it again
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+function openSettings(): void {
+  useChoices.setState((c) => {
+    c.drawer = 'cluster';
+  });
+}

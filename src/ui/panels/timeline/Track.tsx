@@ -1,0 +1,192 @@
+// The track itself: coloured by who led, with the playhead on it. A slider to the keyboard and to screen readers.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/words.ts';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import type { ScaleLinear } from 'd3-scale';
+import { seekTime, step, stepBack, toTip, seek } from '../../state/actions.ts';
+import { onPaint, virtualNow } from '../../state/frame-source.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { formatCount } from '../../kit/format.ts';
+import type { LeaderBox } from './layout.ts';
+import { ZOOM_STEP, type Zoom } from './use-zoom.ts';
+
+type Scale = ScaleLinear<number, number>;
+
+interface TrackProps {
+  readonly x: Scale;
+  readonly width: number;
+  readonly leaderSpans: readonly LeaderBox[];
+  /** Where the branch ends so far. */
+  readonly tipX: number;
+  readonly zoom: Zoom;
+}
+
+export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
+  const slider = useRef<HTMLDivElement>(null);
+  const pointed = useRef<HTMLDivElement>(null);
+  const end = Math.max(0, Math.min(width, tipX));
+  usePlayhead(slider, x, width, end);
+  const scrub = useScrub(slider, pointed, x, tipX);
+  return (
+    <div
+      ref={slider}
+      className="track"
+      role="slider"
+      tabIndex={0}
+      aria-label="Playhead"
+      aria-orientation="horizontal"
+      aria-describedby="track-keys"
+      data-own-keys=""
+      {...useSliderValues()}
+      {...scrub}
+      onKeyDown={(event) => onKey(event, zoom, x, width)}
+    >
+      {/* Its width, and that of the leaderSpan that goes on, are the painter's: they grow with the playhead. */}
+      <div className="track-ground" />
+      {leaderSpans.map((r) => (
+        <div
+          key={`${r.from} ${r.node}`}
+          className="track-leader"
+          data-node={((r.node - 1) % 9) + 1}
+          data-open={r.open || undefined}
+          style={{ left: r.x, width: r.open ? 'auto' : r.width }}
+          title={r.title}
+        >
+          {r.label}
+        </div>
+      ))}
+      <div className="track-future" />
+      <div className="track-head">
+        <span className="track-knob" />
+      </div>
+      {/* Written by the pointer's handler alone. */}
+      <div ref={pointed} className="track-pointed mono" aria-hidden />
+      <span id="track-keys" className="unseen">
+        Arrows step one event, Page Up and Page Down go from mark to mark, Home and End to the start and to now. Plus and minus zoom, 0
+        shows the whole run.
+      </span>
+    </div>
+  );
+}
+
+/** While the run plays they stand still: a screen reader would say every change. */
+function useSliderValues() {
+  const now = useRunState(({ playing, frame, run }) => (playing ? '' : [frame?.event ?? 0, run?.tipEvent ?? 0, frame?.at ?? 0].join(' ')));
+  const [told, setTold] = useState('0 0 0');
+  if (now !== '' && now !== told) setTold(now);
+  const [event = 0, tip = 0, at = 0] = told.split(' ').map(Number);
+  const last = Math.max(tip, event);
+  return {
+    'aria-valuemin': 0,
+    'aria-valuemax': last,
+    'aria-valuenow': event,
+    'aria-valuetext': now === '' ? 'playing' : `${formatTime(at)} ms, ${formatCount(event)} of ${plural(last, 'event')}`,
+  };
+}
+
+/** Moves the playhead, what grows with it, and the veil over the future, outside React. */
+function usePlayhead(slider: { readonly current: HTMLDivElement | null }, x: Scale, width: number, end: number): void {
+  useLayoutEffect(
+    () =>
+      onPaint((_, t) => {
+        const track = slider.current;
+        if (track === null) return;
+        const at = Math.round(x(t));
+        const within = Math.max(0, Math.min(width, at));
+        const grown = Math.max(end, within);
+        paint(track, '.track-head', { transform: `translateX(${at}px)`, visibility: at < -1 || at > width + 1 ? 'hidden' : 'visible' });
+        paint(track, '.track-future', { transform: `translateX(${within}px)`, width: `${grown - within}px` });
+        paint(track, '.track-ground', { width: `${grown}px` });
+        paint(track, '.track-leader[data-open]', { right: `${width - grown}px` });
+      }),
+    [slider, x, width, end],
+  );
+}
+
+type Painted = 'transform' | 'visibility' | 'width' | 'right';
+
+// What is as it was is not written: the page need not be laid out again for it.
+function paint(track: HTMLElement, part: string, style: Partial<Record<Painted, string>>): void {
+  const of = track.querySelector<HTMLElement>(part)?.style;
+  if (of === undefined) return;
+  for (const [name, value] of Object.entries(style) as [Painted, string][]) if (of[name] !== value) of[name] = value;
+}
+
+/** Press or drag: the playhead goes where the pointer is; the newest place wins. Pointing alone shows the time there. */
+function useScrub(
+  slider: { readonly current: HTMLDivElement | null },
+  pointed: { readonly current: HTMLDivElement | null },
+  x: Scale,
+  tipX: number,
+) {
+  const placeOf = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
+  const go = (event: PointerEvent): void => {
+    const at = placeOf(event);
+    if (at >= tipX) void toTip();
+    else void seekTime(Math.max(0, x.invert(at)));
+  };
+  const point = (at: number | null): void => {
+    const label = pointed.current;
+    if (label === null) return;
+    label.style.visibility = at === null || at > tipX ? 'hidden' : 'visible';
+    if (at === null) return;
+    const left = at > tipX / 2;
+    label.style.transform = `translateX(${at}px)${left ? ' translateX(-100%)' : ''}`;
+    label.dataset['side'] = left ? 'left' : 'right';
+    label.textContent = `${formatTime(Math.max(0, x.invert(at)))} ms`;
+  };
+  return {
+    onPointerDown: (event: PointerEvent<HTMLDivElement>) => {
+      if (event.button !== 0) return;
+      event.currentTarget.setPointerCapture(event.pointerId);
+      go(event);
+    },
+    onPointerMove: (event: PointerEvent<HTMLDivElement>) => {
+      point(placeOf(event));
+      if (event.currentTarget.hasPointerCapture(event.pointerId)) go(event);
+    },
+    onPointerLeave: () => point(null),
+  };
+}
+
+function onKey(event: KeyboardEvent, zoom: Zoom, x: Scale, width: number): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const act = KEY_ACTS[event.key] ?? zoomAct(event.key, zoom, x, width);
+  if (act === undefined) return;
+  event.preventDefault();
+  act();
+}
+
+/** Where the playhead is, in pixels; undefined where it is not in view. */
+export function headWithin(x: Scale, width: number): number | undefined {
+  const head = x(virtualNow());
+  return head >= 0 && head <= width ? head : undefined;
+}
+
+/** About the playhead where it is in view. */
+function zoomAct(key: string, zoom: Zoom, x: Scale, width: number): (() => void) | undefined {
+  const about = headWithin(x, width);
+  if (key === '+' || key === '=') return () => zoom.by(ZOOM_STEP, about);
+  if (key === '-') return () => zoom.by(1 / ZOOM_STEP, about);
+  return key === '0' ? zoom.reset : undefined;
+}
+
+const KEY_ACTS: Readonly<Record<string, () => void>> = {
+  ArrowRight: () => void step('event', 1),
+  ArrowUp: () => void step('event', 1),
+  ArrowLeft: () => void stepBack(),
+  ArrowDown: () => void stepBack(),
+  PageUp: () => void toMark(1),
+  PageDown: () => void toMark(-1),
+  Home: () => void seek(0),
+  End: () => void toTip(),
+};
+
+/** To the next mark, or the one before. */
+function toMark(direction: 1 | -1): void {
+  const { run, frame } = useRunState.getState();
+  if (run === null || frame === null) return;
+  const here = frame.event - 1;
+  const mark = direction === 1 ? run.marks.find((m) => m.event > here) : run.marks.findLast((m) => m.event < here);
+  if (mark !== undefined) void seek(mark.event + 1);
+}

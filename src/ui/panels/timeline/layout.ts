@@ -1,0 +1,165 @@
+// Where things stand on the time track, as plain numbers: stretches by who led, marks that avoid one another, branches in lanes.
+import type { Micros } from '../../../base/units.ts';
+import type { TimelineMark } from '../../../core/narration/described.ts';
+import { ballotName } from '../../../core/view/words.ts';
+import type { BookmarkFrame, BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
+import { MARK_KINDS } from '../../../core/view/mark-signs.ts';
+
+export type X = (at: Micros) => number;
+
+/** The end of the track: the tip with room to grow, in steps, so that the picture does not creep while playing. */
+const NICE = [1, 1.25, 1.6, 2, 2.5, 3.2, 4, 5, 6.4, 8, 10] as const;
+const SHORTEST_TRACK: Micros = 500_000;
+
+export function trackEnd(tip: Micros): Micros {
+  const least = Math.max(SHORTEST_TRACK, tip * 1.015);
+  const decade = 10 ** Math.floor(Math.log10(least));
+  return decade * NICE.find((n) => n * decade >= least)!;
+}
+
+export interface LeaderBox {
+  readonly from: Micros;
+  /** It goes on: it ends where the run does. */
+  readonly open: boolean;
+  readonly x: number;
+  readonly width: number;
+  readonly node: number;
+  /** '' where there is no room for it. */
+  readonly label: string;
+  readonly title: string;
+}
+
+const LABEL_LONG_PX = 96;
+const LABEL_SHORT_PX = 24;
+
+/** Stretches within [0, width]; those too narrow to see are left to their neighbours. */
+export function layoutLeaderSpans(leaderSpans: readonly LeaderSpan[], tip: Micros, x: X, width: number): readonly LeaderBox[] {
+  const boxes: LeaderBox[] = [];
+  for (const { from, to, node, ballot } of leaderSpans) {
+    const left = Math.max(0, x(from));
+    const right = Math.min(width, x(Math.min(to ?? tip, tip)));
+    if ((right - left < 1 && to !== null) || left >= width) continue;
+    const room = right - left;
+    const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
+    boxes.push({ from, open: to === null, x: left, width: room, node, label, title: `n${node} leads in ${ballotName(ballot)}` });
+  }
+  return boxes;
+}
+
+export interface MarkGroup {
+  readonly x: number;
+  /** The most important of them. */
+  readonly mark: TimelineMark;
+  readonly marks: readonly TimelineMark[];
+}
+
+const MARK_GAP_PX = 17;
+const COUNTED_GAP_PX = 40;
+
+/** Marks by place; those that would cover one another stand as one, with their number. */
+export function layoutMarks(marks: readonly TimelineMark[], x: X, width: number, scale = 1): readonly MarkGroup[] {
+  const groups: { x: number; mark: TimelineMark; marks: TimelineMark[] }[] = [];
+  for (const mark of marks) {
+    const at = x(mark.at);
+    if (at < -MARK_GAP_PX || at > width + MARK_GAP_PX) continue;
+    const last = groups.at(-1);
+    const gap = (last !== undefined && last.marks.length > 1 ? COUNTED_GAP_PX : MARK_GAP_PX) * scale;
+    if (last === undefined || at - last.x >= gap) groups.push({ x: at, mark, marks: [mark] });
+    else {
+      last.marks.push(mark);
+      // A group stands where the mark is that it shows.
+      if (rank(mark) < rank(last.mark)) Object.assign(last, { x: at, mark });
+    }
+  }
+  return groups;
+}
+
+const rank = (mark: TimelineMark): number => MARK_KINDS.indexOf(mark.kind);
+
+export interface FlagGroup {
+  readonly x: number;
+  readonly bookmarks: readonly BookmarkFrame[];
+}
+
+const FLAG_GAP_PX = 11;
+
+/** Bookmarks by place; those that would cover one another stand as one. */
+export function layoutFlags(bookmarks: readonly BookmarkFrame[], x: X, width: number, scale = 1): readonly FlagGroup[] {
+  const groups: { x: number; bookmarks: BookmarkFrame[] }[] = [];
+  for (const b of bookmarks) {
+    const at = x(b.at);
+    if (at < 0 || at > width) continue;
+    const last = groups.at(-1);
+    if (last !== undefined && at - last.x < FLAG_GAP_PX * scale) last.bookmarks.push(b);
+    else groups.push({ x: at, bookmarks: [b] });
+  }
+  return groups;
+}
+
+/** Whether a flag hangs over the words of a time that stands at `left`. */
+export const isCovered = (left: number, flags: readonly FlagGroup[], scale: number): boolean =>
+  flags.some((f) => f.x > left - 3 * scale && f.x < left + TIME_PX * scale);
+const TIME_PX = 52;
+
+/** What a group of marks says: one sentence, or the first few and how many more. */
+export function sayMarks(group: MarkGroup): readonly string[] {
+  const SHOWN = 5;
+  const texts = group.marks.slice(0, SHOWN).map((m) => m.text);
+  return group.marks.length > SHOWN ? [...texts, `and ${group.marks.length - SHOWN} more`] : texts;
+}
+
+export interface BranchBox {
+  readonly branch: BranchFrame;
+  readonly leaves: Micros;
+  readonly x: number;
+  readonly width: number;
+  readonly lane: number;
+}
+
+/** Lanes that are drawn; what would stand in a further one is listed. */
+export const MAX_LANES = 3;
+const BRANCH_LABEL_PX = 150;
+const BRANCH_MIN_PX = 14;
+const BRANCH_GAP_PX = 12;
+
+/** When the branch and the one shown part: before that they are the same run. */
+export function leavesAt(branches: readonly BranchFrame[], branch: BranchFrame): Micros {
+  const current = branches.find((b) => b.current);
+  if (current === undefined) return branch.forkAt;
+  const theirs = lineOf(branches, branch);
+  const ours = lineOf(branches, current);
+  const common = theirs.findLastIndex((b, i) => b.id === ours[i]?.id);
+  // On each side, the fork away from the last ancestor that both have; where one is that ancestor, only the other leaves.
+  const forks = [theirs[common + 1], ours[common + 1]].filter((b) => b !== undefined).map((b) => b.forkAt);
+  return forks.length === 0 ? branch.forkAt : Math.min(...forks);
+}
+
+/** The branch with its ancestors, the first branch first. */
+function lineOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly BranchFrame[] {
+  const line = [branch];
+  while (line.length <= branches.length) {
+    const parent = branches.find((b) => b.id === line[0]!.parent);
+    if (parent === undefined) break;
+    line.unshift(parent);
+  }
+  return line;
+}
+
+/** Every branch but the one shown, in lanes in which no two stand on one another. Bars begin where the branch leaves the one shown. */
+export function layoutBranches(branches: readonly BranchFrame[], x: X, width: number, scale = 1): readonly BranchBox[] {
+  const laneEnds: number[] = [];
+  const boxes: BranchBox[] = [];
+  const room = BRANCH_LABEL_PX * scale;
+  const others = branches.filter((b) => !b.current).map((branch) => ({ branch, leaves: leavesAt(branches, branch) }));
+  for (const { branch, leaves } of others.sort((a, b) => a.leaves - b.leaves || a.branch.id - b.branch.id)) {
+    const left = Math.min(Math.max(0, x(leaves)), Math.max(0, width - room));
+    const least = left + BRANCH_MIN_PX * scale;
+    // The name follows the bar: a long bar leaves room for it.
+    const right = Math.max(least, Math.min(Math.max(least, width - room), x(branch.tipAt)));
+    const free = laneEnds.findIndex((end) => end <= left);
+    const lane = free === -1 ? laneEnds.length : free;
+    laneEnds[lane] = right + room + BRANCH_GAP_PX;
+    boxes.push({ branch, leaves, x: left, width: right - left, lane });
+  }
+  return boxes;
+}

@@ -1,0 +1,84 @@
+// How fast virtual time runs: 1/100 to 100 times, by factors, so that the middle is real time.
+import { lazy } from 'react';
+import { MAX_SPEED, MIN_SPEED, setSpeed } from '../../state/actions.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { NoticeBoundary } from '../../kit/Boundaries.tsx';
+import { Menu } from '../../kit/Menu.tsx';
+import { formatSpeed } from '../../kit/format.ts';
+
+// The slider library is large, so the page is drawn before it loads.
+const SpeedTrack = lazy(async () => ({ default: (await import('./SpeedTrack.tsx')).SpeedTrack }));
+
+/** Speeds that a person would name; the slider and the keys [ and ] hold to them. */
+export const SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
+
+export function nearestSpeed(speed: number): number {
+  const far = (i: number): number => Math.abs(Math.log(SPEEDS[i]! / speed));
+  return SPEEDS.reduce((best, _, i) => (far(i) < far(best) ? i : best), 0);
+}
+
+/** One step faster (1) or slower (−1). */
+export function nextSpeed(speed: number, direction: 1 | -1): number {
+  const at = Math.min(SPEEDS.length - 1, Math.max(0, nearestSpeed(speed) + direction));
+  return Math.min(MAX_SPEED, Math.max(MIN_SPEED, SPEEDS[at]!));
+}
+
+/** Of the cluster’s time, what a second on the clock on the wall shows. */
+const inASecond = (speed: number): string => (speed >= 1 ? `${speed} s` : `${Math.round(speed * 1000)} ms`);
+
+export const describeSpeed = (speed: number): string => `One second shows ${inASecond(speed)} of the cluster’s time.`;
+
+/** What is reached of the chosen speed where this machine is too slow for it. */
+const sayReached = (trueSpeed: number, speed: number): string =>
+  `This machine is too busy for ${formatSpeed(speed)}: it reaches ${formatSpeed(trueSpeed)}.`;
+
+export function SpeedSlider() {
+  const speed = useRunState((s) => s.speed);
+  const trueSpeed = useRunState((s) => s.trueSpeed);
+  return (
+    <div className="speed">
+      <span className="speed-label" id="speed-label">
+        speed
+      </span>
+      <NoticeBoundary loading={<span className="speed-slider" />}>
+        <SpeedTrack
+          index={nearestSpeed(speed)}
+          maxIndex={SPEEDS.length - 1}
+          valueText={`${formatSpeed(speed)}. ${describeSpeed(speed)}`}
+          tooltip={`${trueSpeed === null ? describeSpeed(speed) : sayReached(trueSpeed, speed)} Keys [ and ].`}
+          onChange={(index) => void setSpeed(SPEEDS[index]!)}
+        />
+      </NoticeBoundary>
+      <span className="speed-value mono" data-short={trueSpeed !== null || undefined}>
+        {formatSpeed(trueSpeed ?? speed)}
+      </span>
+    </div>
+  );
+}
+
+export function SpeedMenu() {
+  const speed = useRunState((s) => s.speed);
+  const trueSpeed = useRunState((s) => s.trueSpeed);
+  const items = [
+    { heading: trueSpeed === null ? 'What one second shows of the cluster’s time' : sayReached(trueSpeed, speed) },
+    ...SPEEDS.map((s) => ({
+      label: `${formatSpeed(s)} · ${inASecond(s)}`,
+      checked: nearestSpeed(speed) === SPEEDS.indexOf(s),
+      run: () => void setSpeed(s),
+    })),
+  ];
+  return (
+    <Menu items={items}>
+      <button
+        type="button"
+        className="kit-button mono speed-button"
+        data-look="plain"
+        data-size="md"
+        data-short={trueSpeed !== null || undefined}
+        aria-label={`Speed ${formatSpeed(speed)}`}
+      >
+        {formatSpeed(trueSpeed ?? speed)}
+      </button>
+    </Menu>
+  );
+}

@@ -1,0 +1,99 @@
+// Joins the engine to the stores and to the frame source, and says in notices what happens to it.
+//   worker → Engine → (frame) FrameSource → painters, useRunState · (run, notice) useRunState
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { comparingGoesOn } from '../../features/branches/state/comparing.ts';
+import { engine, type WorkerLike } from './engine.ts';
+import { frameSource, type FrameMessage } from './frame-source.ts';
+import { browserFrames, pacedFrames } from './paced-frames.ts';
+import type { Fallback, OpeningProgress } from '../../runtime/host/protocol.ts';
+import { wasTaken } from './others.ts';
+import { rememberRun, startFrom } from './tab.ts';
+import { shownNow } from './leaving.ts';
+import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
+import { TrueSpeed } from './true-speed.ts';
+
+/** Paints frames in this window. `painted`: one is on the screen, and the next may come. */
+export function paintWith(painted: () => void): void {
+  frameSource.connect({
+    schedule: pacedFrames(browserFrames()),
+    now: () => performance.now(),
+    // Whoever plays says how fast; while it stands still, the speed is the one that was chosen here.
+    publish: ({ frame, playing, speed, live }) => useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) }),
+    painted,
+    onPaintError: reportDisplayError,
+  });
+}
+
+/** Resolves when a run is there to be shown: where the start fails, that is when the person has found a way out. */
+export function connectEngine(makeWorker: () => WorkerLike, fallback: Fallback): Promise<void> {
+  paintWith(() => void engine.request('painted').catch(() => undefined));
+  const started = new Promise<void>((resolve) => {
+    const stop = useRunState.subscribe((said) => {
+      if (said.engine !== 'ready') return;
+      stop();
+      resolve();
+    });
+  });
+  // A start that fails is told to the listener.
+  engine
+    .begin(makeWorker, listener, () => ({ fallback, powerFailure: false, ...startFrom(useRunState.getState().run, shownNow()) }))
+    .catch(() => undefined);
+  return started;
+}
+
+/** When the run that is being opened was first heard of. */
+const opening = { since: 0, from: 0 };
+
+function openingGoesOn(progress: OpeningProgress | null): void {
+  if (progress === null) return useRunState.setState({ opening: null });
+  const { done, total } = progress;
+  const now = performance.now();
+  const before = useRunState.getState().opening;
+  if (before === null || before.total !== total || done < before.done) Object.assign(opening, { since: now, from: done });
+  const leftMillis = done > opening.from ? ((now - opening.since) / (done - opening.from)) * (total - done) : null;
+  useRunState.setState({ opening: { done, total, leftMillis } });
+}
+
+const trueSpeed = new TrueSpeed();
+
+function frameCame(message: FrameMessage): void {
+  const speed = trueSpeed.hear(message, performance.now());
+  if (speed !== useRunState.getState().trueSpeed) useRunState.setState({ trueSpeed: speed });
+  frameSource.accept(message);
+}
+
+const listener: Parameters<typeof engine.begin>[1] = {
+  said(message) {
+    if (message.type === 'frame') frameCame(message);
+    else if (message.type === 'run') {
+      const { run, engine: version = ENGINE_VERSION } = message;
+      useRunState.setState({ run, earlierEngine: version === ENGINE_VERSION ? null : version });
+      rememberRun(message.run);
+    } else if (message.type === 'opening') openingGoesOn(message.progress);
+    else if (message.type === 'comparing') comparingGoesOn(message.done, message.total);
+    else if (message.type === 'taken') wasTaken();
+    else showNotice(message.notice);
+  },
+  state(state, why) {
+    if (state === 'ready' || state === 'restarted') useRunState.setState({ engine: 'ready' });
+    else useRunState.setState({ engine: state, why, playing: false, opening: null });
+    if (state === 'restarted') sayRestarted(why);
+    if (state === 'ready') dismissNotice('engine');
+  },
+};
+
+function sayRestarted(why: string): void {
+  if (useRunState.getState().run?.storage.kind === 'memory')
+    return showNotice({
+      id: 'engine',
+      tone: 'warning',
+      title: 'The engine stopped and was started again',
+      text: `What was known: ${why}. The run was in memory only and is gone with it; it begins anew, as when this page was opened.`,
+    });
+  showNotice({
+    id: 'engine',
+    tone: 'warning',
+    title: 'The engine stopped and was started again from the stored run',
+    text: `What was known: ${why}. Nothing that had been acknowledged is lost; play to go on.`,
+  });
+}

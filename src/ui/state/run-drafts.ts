@@ -1,0 +1,64 @@
+// Sends typed notes and bookmarks to the engine. A closing tab stops its engine at once, so each text stays in localStorage until the engine
+// confirms it, and is sent again when the run is next opened.
+import * as v from 'valibot';
+import { equalJson, fingerprint } from '../../base/fingerprint.ts';
+import { bookmarkOf, type About, type Bookmark } from '../../core/history/about.ts';
+import type { RunFrame } from '../../runtime/host/protocol.ts';
+import { engine, EngineLost } from './engine.ts';
+import { localKeys, readLocal, removeLocal, writeLocal } from './local-storage.ts';
+import { useRunState } from './run-state.ts';
+
+type RunText = Omit<About, 'bookmarks'> | Bookmark;
+
+const Draft = v.object({
+  /** The engine validates the fields. */
+  text: v.custom<RunText>((text) => typeof text === 'object' && text !== null),
+  /** Fingerprints of the versions that the text may replace. Any other version is newer than the draft. */
+  replaces: v.array(v.string()),
+});
+
+const prefixOf = (run: RunFrame): string => `synod.draft.${run.session}.`;
+
+function storedVersion({ title, author, notes, bookmarks }: RunFrame, text: RunText): string {
+  if (!('event' in text)) return fingerprint({ title, author, notes });
+  return fingerprint(bookmarks.map(bookmarkOf).find((b) => b.branch === text.branch && b.event === text.event));
+}
+
+/** Resolves to true when the text is stored. Rejects like `engine.request`. */
+export async function saveRunText(run: RunFrame, text: RunText): Promise<true> {
+  const key = prefixOf(run) + ('event' in text ? `${text.branch}.${text.event}` : 'about');
+  const earlier = readLocal(key);
+  const draft = {
+    text,
+    replaces: [storedVersion(run, text), ...(v.is(Draft, earlier) ? [...earlier.replaces, fingerprint(earlier.text)] : [])],
+  };
+  const discard = (): void => {
+    if (equalJson(readLocal(key), draft)) removeLocal(key);
+  };
+  writeLocal(key, draft);
+  try {
+    await ('event' in text ? engine.request('put-bookmark', { bookmark: text }) : engine.request('about', text));
+  } catch (error) {
+    if (!(error instanceof EngineLost)) discard();
+    throw error;
+  }
+  discard();
+  return true;
+}
+
+export function watchDrafts(): void {
+  resendDrafts(useRunState.getState().run);
+  useRunState.subscribe(({ run }, before) => {
+    if (run?.token !== before.run?.token) resendDrafts(run);
+  });
+}
+
+function resendDrafts(run: RunFrame | null): void {
+  if (run === null || run.readOnly) return;
+  for (const key of localKeys(prefixOf(run))) {
+    const draft = readLocal(key);
+    if (v.is(Draft, draft) && draft.replaces.includes(storedVersion(run, draft.text)))
+      saveRunText(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
+    else removeLocal(key);
+  }
+}

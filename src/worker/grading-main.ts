@@ -1,5 +1,0 @@
-// The entry of the worker that grades.
-import { makeGrading } from './grading.ts';
-import { serveBeside } from './serve-beside.ts';
-
-serveBeside(makeGrading);

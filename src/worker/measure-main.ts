@@ -1,5 +1,0 @@
-// The entry of the worker that measures.
-import { makeMeasure } from './measure.ts';
-import { serveBeside } from './serve-beside.ts';
-
-serveBeside(makeMeasure);

@@ -1,5 +1,0 @@
-// The entry of the worker that tells a story again.
-import { serveBeside } from './serve-beside.ts';
-import { makeWhatIf } from './what-if.ts';
-
-serveBeside(makeWhatIf);
