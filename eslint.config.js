@@ -1,31 +1,90 @@
-// Syntax rules. Type-aware and React rules are in .oxlintrc.json; tools/tidy.ts checks layers and banned calls.
+// Syntax, layering and determinism rules. Type-aware rules, React rules and import cycles are in .oxlintrc.json.
+import { createNodeResolver, importX } from 'eslint-plugin-import-x';
 import tseslint from 'typescript-eslint';
 
+const TESTS = ['**/*.{test,spec}.{ts,tsx}'];
+const TEST_SUPPORT = ['**/testing.{ts,tsx}', '**/*-testing.{ts,tsx}', '**/testing/**'];
+
+/** Code that must give the same result on every platform. tsconfig.pure.json also compiles it without DOM and Node types. */
+const DETERMINISTIC = ['src/{base,protocols,core,api}/**/*.ts', 'src/features/*/model/**/*.ts'];
+
+const forbid = (importers, imported, message) => ({ target: `src/${importers}/**`, from: `src/${imported}`, message });
+
+/** The import rules of docs/development/architecture.md. */
+const IMPORT_ZONES = [
+  forbid('base', '!(base)/**', 'base depends on nothing.'),
+  forbid('protocols/{common,*/algorithm}', '!(base|protocols)/**', 'An algorithm depends only on base and protocols/common.'),
+  forbid('protocols/{common,*/algorithm}', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
+  forbid('{protocols,core}', '{runtime,ui,features,api}/**', 'protocols and core depend on no higher layer.'),
+  forbid('runtime', '{ui,features,api}/**', 'runtime depends on no higher layer.'),
+  forbid('features/*/model', '{runtime,ui,features/*/!(model)}/**', 'A model depends only on core and on other models.'),
+  forbid('features/*/job', '{ui,features/*/{state,ui}}/**', 'A job runs in a worker, without the page.'),
+  forbid('{ui,features/*/{state,ui}}', 'runtime/storage/**', 'The page reaches stored runs only through a worker.'),
+  forbid('!(app)', 'app/**', 'Nothing imports an entry point.'),
+  forbid('!(cli)', 'cli/**', 'Nothing imports the CLI.'),
+];
+
+const NO_SKIPPED_TESTS = [
+  {
+    selector: 'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(skip|only|todo|fixme)$/]',
+    message: 'Do not commit skipped or focused tests.',
+  },
+  { selector: 'MemberExpression[property.name="waitForTimeout"]', message: 'Wait for a state, not for a fixed time.' },
+];
+
+const INEXACT_MATH = 'random|log.*|exp.*|pow|a?(sin|cos|tan)h?|atan2|cbrt|hypot';
+const NO_NONDETERMINISM = [
+  {
+    selector: `MemberExpression[object.name="Math"][property.name=/^(${INEXACT_MATH})$/], [operator=/^\\*\\*=?$/]`,
+    message: 'The result differs between runs or JavaScript engines.',
+  },
+  { selector: ':function[async=true], AwaitExpression', message: 'The simulation is synchronous.' },
+  { selector: 'MemberExpression[property.name=/^(toLocale.+|localeCompare)$/]', message: 'The result depends on the locale.' },
+];
+
+const ONE_POLITE_LIVE_REGION = {
+  selector: 'JSXAttribute[name.name="aria-live"], JSXAttribute[name.name="role"][value.value="status"]',
+  message: 'Use <Status> (src/ui/kit/Status.tsx), so that announcements are queued in one live region.',
+};
+
 export default tseslint.config(
-  { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', 'tools/*.mjs', '*.js', '**/*.frozen.js'] },
+  { ignores: ['dist/', 'lib/', 'node_modules/', 'test-results/', 'playwright-report/', '**/*.mjs', '*.js', '**/*.frozen.js'] },
   ...tseslint.configs.recommended,
   {
     files: ['**/*.{ts,tsx}'],
-    linterOptions: { reportUnusedDisableDirectives: 'error' },
+    linterOptions: { noInlineConfig: true },
     rules: {
+      '@typescript-eslint/ban-ts-comment': ['error', { 'ts-expect-error': true }],
       '@typescript-eslint/consistent-type-imports': 'error',
-      '@typescript-eslint/no-non-null-assertion': 'off',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
-      'no-console': 'off',
       eqeqeq: 'error',
+      'no-empty': 'error',
+      'no-restricted-syntax': ['error', ...NO_SKIPPED_TESTS],
+      'no-warning-comments': 'error',
+    },
+  },
+  { files: ['**/*.{ts,tsx}'], ignores: TESTS, rules: { 'max-lines': ['error', 400] } },
+  {
+    files: ['src/**/*.{ts,tsx}'],
+    ignores: [...TESTS, ...TEST_SUPPORT],
+    plugins: { 'import-x': importX },
+    settings: { 'import-x/resolver-next': [createNodeResolver()] },
+    rules: {
+      'import-x/no-restricted-paths': ['error', { basePath: import.meta.dirname, zones: IMPORT_ZONES }],
+      'no-restricted-imports': ['error', { patterns: [{ regex: '[/-]testing[./]', message: 'Test support is for tests only.' }] }],
+    },
+  },
+  {
+    files: DETERMINISTIC,
+    ignores: TESTS,
+    rules: {
+      'no-restricted-globals': ['error', 'Date', 'Intl', 'Promise'],
+      'no-restricted-syntax': ['error', ...NO_NONDETERMINISM],
     },
   },
   {
     files: ['src/**/*.tsx'],
-    ignores: ['src/ui/kit/Status.tsx', 'src/app/shell/LiveRegion.tsx'],
-    rules: {
-      'no-restricted-syntax': [
-        'error',
-        {
-          selector: 'JSXAttribute[name.name="aria-live"], JSXAttribute[name.name="role"][value.value="status"]',
-          message: 'The page has one voice: what changes by itself is a Status (src/ui/kit/Status.tsx).',
-        },
-      ],
-    },
+    ignores: [...TESTS, 'src/ui/kit/Status.tsx', 'src/app/shell/LiveRegion.tsx'],
+    rules: { 'no-restricted-syntax': ['error', ONE_POLITE_LIVE_REGION] },
   },
 );
