@@ -1,4 +1,4 @@
-// axe on every view in both themes; reduced motion, forced colours, and the presenter's sizes.
+// Runs axe on every view in both themes, and checks reduced motion, forced colors and presenter font sizes.
 import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { writeAnswers } from '../src/features/lessons/state/answers.ts';
 import { handInOf } from '../src/features/homework/job/hand-in-testing.ts';
@@ -13,10 +13,10 @@ const SOAK_DRAWERS = ['Worlds', 'Cluster', 'Network', 'Clients', 'Checks', 'Numb
 const OF_COLOURS = ['color-contrast', 'link-in-text-block'];
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
-/** Both themes; `part`: what is looked at, where the rest of the page was looked at before. */
+/** Runs axe in both themes. `part` is a selector that limits the check when the rest of the page was already checked. */
 async function noViolations(lab: Lab, part = 'html'): Promise<void> {
   const found = await violations(lab, part, TAGS);
-  // What another theme changes is colours.
+  // The dark theme changes only colors, so only color rules run again.
   await turn(lab, 'dark');
   found.push(...(await violations(lab, part, OF_COLOURS)));
   await turn(lab, 'light');
@@ -25,7 +25,7 @@ async function noViolations(lab: Lab, part = 'html'): Promise<void> {
 
 async function violations(lab: Lab, part: string, runOnly: readonly string[]): Promise<string[]> {
   const theme = await lab.page.locator('html').getAttribute('data-theme');
-  await settle(lab.page); // what fades in has no contrast yet
+  await settle(lab.page); // Elements that are fading in would fail the contrast check.
   const violations = await findViolations(lab.page, part, runOnly);
   return violations.map(
     (v) =>
@@ -43,7 +43,7 @@ async function turn(lab: Lab, colorScheme: 'light' | 'dark'): Promise<void> {
   await expect(page).not.toHaveAttribute('data-turning');
 }
 
-test('start, a crash, and each selection', async ({ lab, page }) => {
+test('the start page, a crash, and each kind of selection', async ({ lab, page }) => {
   await lab.openPaused();
   await noViolations(lab);
   await lab.world(CALM);
@@ -71,7 +71,7 @@ test('start, a crash, and each selection', async ({ lab, page }) => {
   }
 });
 
-test('a sweep measured', async ({ lab, page }) => {
+test('a completed sweep', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Measure' });
@@ -81,7 +81,7 @@ test('a sweep measured', async ({ lab, page }) => {
   await noViolations(lab, '[role="dialog"]');
 });
 
-test('the tree of branches, and two compared', async ({ lab, page }) => {
+test('the branch tree and branch comparison', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const { event } = await lab.digest();
   await lab.until('acknowledged 5');
@@ -118,7 +118,7 @@ test('the drawer Find a violation', { tag: '@soak' }, async ({ lab, page }) => {
   await noViolations(lab, '.drawer');
 });
 
-test('what can still happen: asked, and answered', async ({ lab, page }) => {
+test("the explorer's form and results", async ({ lab, page }) => {
   await lab.openWorld('title One command\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');
@@ -130,7 +130,7 @@ test('what can still happen: asked, and answered', async ({ lab, page }) => {
   await noViolations(lab, '.drawer');
 });
 
-test('a bookmark: its dialog, its card, the list', async ({ lab, page }) => {
+test('the bookmark dialog, card and list', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
@@ -143,7 +143,7 @@ test('a bookmark: its dialog, its card, the list', async ({ lab, page }) => {
   await noViolations(lab, '.drawer');
 });
 
-test('assignments: the drawer, one that is made, its sheet, and hand-ins', async ({ lab, page }) => {
+test('the assignment drawer, editor, task sheet and grading table', async ({ lab, page }) => {
   await lab.openPaused();
   await lab.openDrawer('Lessons');
   await page.getByRole('radio', { name: 'Assignments' }).click();
@@ -190,7 +190,7 @@ test('on a phone', async ({ lab, page }) => {
   await noViolations(lab);
 });
 
-test('with reduced motion, messages stand at three places on their way', async ({ lab, page }) => {
+test('with reduced motion, a message is drawn at no more than three positions', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.openWorld(CALM);
   await lab.until('in flight 1 any');
@@ -208,7 +208,7 @@ test('with reduced motion, messages stand at three places on their way', async (
   expect(places.size).toBeLessThanOrEqual(3);
 });
 
-test('with forced colours everything is still there', async ({ lab, page }) => {
+test('with forced colors, everything remains visible', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await lab.openWorld(CALM);
   for (const node of [1, 2, 3]) await expect(lab.card(node)).toBeVisible();
@@ -226,7 +226,7 @@ test('with forced colours everything is still there', async ({ lab, page }) => {
     });
 });
 
-/** Behind forced text the browser lays the colour of the page: text of that colour cannot be read. */
+/** Finds text that is invisible in forced-colors mode because its color equals the `Canvas` backplate. */
 const blankTexts = ({ page }: Lab): Promise<string[]> =>
   page.evaluate(() => {
     const probe = document.body.appendChild(document.createElement('i'));
@@ -245,7 +245,7 @@ const blankTexts = ({ page }: Lab): Promise<string[]> =>
     return [...found];
   });
 
-test('in presenter mode nothing on stage, log and transport is smaller than 18 px at 1920 × 1080', async ({ lab, page }) => {
+test('in presenter mode at 1920 × 1080, no text is smaller than 18 px', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await lab.openPaused();
   await page.keyboard.press('f');

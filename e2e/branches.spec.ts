@@ -1,8 +1,8 @@
-// Acting in the past: what had happened stays as a branch, which can be returned to, renamed, and had back by undo.
+// Acting in the past forks the run. The previous future remains as a branch that can be revisited, renamed, removed and restored.
 import type { Locator } from '@playwright/test';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
-test('an act in the past forks; the old future is returned to, renamed, removed', async ({ lab, page }) => {
+test('an action in the past forks the run, and branches can be revisited, renamed and removed', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const early = await lab.digest();
   await lab.until('acknowledged 8');
@@ -17,14 +17,14 @@ test('an act in the past forks; the old future is returned to, renamed, removed'
   await lab.until('leader n2 or leader n3');
   const other = await lab.digest();
 
-  await test.step('back to the old future: it is as it was', async () => {
+  await test.step('return to the original branch, which is unchanged', async () => {
     await branches.getByRole('button', { name: /^Return to the branch/ }).click();
     await expect.poll(async () => (await lab.digest()).event).toBe(old.event);
     expect((await lab.digest()).digest).toBe(old.digest);
     await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
   });
 
-  await test.step('rename the one that was left', async () => {
+  await test.step('rename the other branch', async () => {
     await branches.getByRole('button', { name: /^More about/ }).click();
     await page.getByRole('menuitem', { name: 'Rename' }).click();
     const field = page.getByRole('textbox', { name: /^New name of the branch/ });
@@ -33,7 +33,7 @@ test('an act in the past forks; the old future is returned to, renamed, removed'
     await expect(branches.getByRole('button', { name: 'Return to the branch “without n1”' })).toBeVisible();
   });
 
-  await test.step('return to it, and to the first again', async () => {
+  await test.step('switch to the renamed branch and back', async () => {
     await branches.getByRole('button', { name: 'Return to the branch “without n1”' }).click();
     await expect.poll(async () => (await lab.digest()).event).toBe(other.event);
     expect((await lab.digest()).digest).toBe(other.digest);
@@ -41,21 +41,21 @@ test('an act in the past forks; the old future is returned to, renamed, removed'
     await expect.poll(async () => (await lab.digest()).event).toBe(old.event);
   });
 
-  await test.step('remove the one that left it', async () => {
+  await test.step('remove the renamed branch', async () => {
     await branches.getByRole('button', { name: 'More about “without n1”' }).click();
     await page.getByRole('menuitem', { name: /^Remove/ }).click();
     await expect(branches).toHaveCount(0);
     expect((await lab.digest()).digest).toBe(old.digest);
   });
 
-  await test.step('and have it back', async () => {
+  await test.step('restore the removed branch', async () => {
     await lab.notice('“without n1” was removed').getByRole('button', { name: 'Have it back' }).click();
     await branches.getByRole('button', { name: 'Return to the branch “without n1”' }).click();
     await expect.poll(async () => (await lab.digest()).digest).toBe(other.digest);
   });
 });
 
-test('undo takes the last act back, and what followed from it', async ({ lab, page }) => {
+test('undo reverts the last action and the events after it', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const before = await lab.digest();
   await page.keyboard.press('2');
@@ -71,7 +71,7 @@ test('undo takes the last act back, and what followed from it', async ({ lab, pa
   await expect(lab.notice('Nothing to undo')).toBeVisible();
 });
 
-/** Two futures of one moment: the leader crashes in one, and in the other nobody does anything. */
+/** Creates two branches from one event: the leader crashes in one, and the other has no inputs. */
 async function twoFutures(lab: Lab): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
   await lab.openWorld(CALM);
   const fork = (await lab.digest()).event;
@@ -85,7 +85,7 @@ async function twoFutures(lab: Lab): Promise<{ readonly fork: number; readonly f
   return { fork, first, second: (await lab.digest()).event };
 }
 
-test('two branches are compared: where they part, by what, and what came of it; and either side is gone to', async ({ lab, page }) => {
+test('comparing two branches shows the fork point, its cause and the outcomes, and links to either side', async ({ lab, page }) => {
   const { fork, first } = await twoFutures(lab);
   await page.keyboard.press('a');
   const dialog = page.getByRole('dialog', { name: 'Branches' });
@@ -113,7 +113,7 @@ test('two branches are compared: where they part, by what, and what came of it; 
   await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
 });
 
-test('the tree is walked by keys: a branch is gone to, renamed, removed with those that leave from it', async ({ lab, page }) => {
+test('the branch tree supports selecting, renaming and removing a subtree by keyboard', async ({ lab, page }) => {
   const { second } = await twoFutures(lab);
   await page.evaluate((event) => window.synod.seek(event), second - 10);
   await page.evaluate(() => window.synod.input({ kind: 'isolate', node: 3 }));

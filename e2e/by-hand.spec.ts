@@ -1,8 +1,8 @@
-// A person is the network: messages wait at their receivers, and go in by keyboard, in an order of one's own.
+// Manual delivery: messages wait at their receivers until the user delivers them, in any order.
 import { WORLDS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
-test('of two candidates the one leads whose messages are delivered', async ({ lab, page }) => {
+test('the candidate whose messages are delivered becomes leader', async ({ lab, page }) => {
   await lab.openWorld(WORLDS.find((w) => w.id === 'by-hand')!.text);
   const inspector = page.locator('[data-part="inspector"]');
   const deliver = async (type: string, from: number, to: number): Promise<void> => {
@@ -15,7 +15,7 @@ test('of two candidates the one leads whose messages are delivered', async ({ la
     await expect(inspector).toContainText('Deliver now');
     await page.keyboard.press('Shift+D');
     await expect(message).toHaveCount(0);
-    await page.keyboard.press('Escape'); // the events stand where the details stood
+    await page.keyboard.press('Escape'); // The event list replaces the inspector.
     await expect(lab.event(new RegExp(`n${from}’s ${type} .*to n${to} is delivered by hand`)).first()).toBeVisible();
   };
 
@@ -26,7 +26,7 @@ test('of two candidates the one leads whose messages are delivered', async ({ la
   await deliver('Promise', 2, 3);
   await expect(lab.head()).toContainText('n3 leads');
 
-  await test.step('switched off, what waits goes in by itself', async () => {
+  await test.step('waiting messages arrive once manual delivery is turned off', async () => {
     await page.evaluate(() => window.synod.input({ kind: 'set', field: 'byHand', value: false }));
     await lab.until('arrival Prepare');
     await lab.until('refusal or promise');

@@ -1,5 +1,5 @@
-// A class, from the teacher's desk to the grades: a run prepared with notes and a bookmark, sent as a link, opened in other profiles, acted in,
-// handed in as files, and twenty of them graded at once from the command line.
+// The full classroom workflow: a teacher shares a run as a link, students solve it in their own profiles and submit files, and the CLI
+// grades twenty submissions.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -21,7 +21,7 @@ const CLASS = 20;
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-/** The teacher's run, by keyboard: notes, a bookmark with its question, a link. */
+/** Adds the teacher's notes and bookmark, and returns a link to the run. */
 async function prepare(lab: Lab): Promise<string> {
   const { page } = lab;
   await lab.openPaused();
@@ -46,7 +46,7 @@ async function prepare(lab: Lab): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** Opens the link in a profile of its own, reads, acts, and hands in; the file's text. */
+/** Opens the link in a new browser profile, runs `solve`, and returns the text of the saved file. */
 async function student(browser: Browser, link: string, author: string, act: (lab: Lab) => Promise<void>): Promise<string> {
   const profile = await browser.newContext({ acceptDownloads: true });
   try {
@@ -70,7 +70,7 @@ async function student(browser: Browser, link: string, author: string, act: (lab
   }
 }
 
-/** n5 comes back, and everybody applies slot 9. */
+/** Restarts n5 and runs until every node has applied slot 9. */
 async function solves(lab: Lab): Promise<void> {
   await lab.until('leader');
   await lab.page.keyboard.press('5');
@@ -79,7 +79,7 @@ async function solves(lab: Lab): Promise<void> {
   await lab.until('applied 9 everywhere');
 }
 
-/** Watches, and forgets n5. */
+/** Runs until the gap is filled, without restarting n5. */
 const watches = (lab: Lab): Promise<void> => lab.until('no-op 8');
 
 interface Grades {
@@ -98,34 +98,30 @@ async function grade(challenge: string, traces: readonly string[]): Promise<{ re
   });
 }
 
-test(
-  'a run is prepared, sent, opened elsewhere, acted in, handed in; twenty are graded at once',
-  { tag: '@soak' },
-  async ({ lab, browser }) => {
-    const link = await prepare(lab);
-    const right = await student(browser, link, 'S. Right', solves);
-    const wrong = await student(browser, link, 'S. Wrong', watches);
-    const folder = await mkdtemp(join(tmpdir(), 'synod-class-'));
-    try {
-      const challenge = join(folder, 'challenge.txt');
-      await writeFile(challenge, CHALLENGE);
-      const handedIn = Array.from({ length: CLASS }, (_, i) => {
-        const solved = i % 3 !== 0;
-        const text = solved ? right.replace('"S. Right"', `"Student ${i}"`) : wrong.replace('"S. Wrong"', `"Student ${i}"`);
-        return { file: join(folder, `${i}.synod`), author: `Student ${i}`, text: i === 7 ? text.slice(0, -200) : text, solved };
-      });
-      for (const { file, text } of handedIn) await writeFile(file, text);
-      const { code, said } = await grade(
-        challenge,
-        handedIn.map((h) => h.file),
-      );
-      expect(code).toBe(1);
-      expect(said.challenge).toBe('Mend the gap, and bring n5 back');
-      expect(said.grades.map((g) => g.verdict)).toEqual(handedIn.map((h, i) => (i === 7 ? 'refused' : h.solved ? 'passed' : 'failed')));
-      expect(said.grades[1]).toMatchObject({ author: 'Student 1', acts: 1 });
-      expect(said.grades[0]!.why).toContain('applied 9 everywhere');
-    } finally {
-      await rm(folder, { recursive: true });
-    }
-  },
-);
+test('a run is prepared, shared, solved and submitted, and twenty submissions are graded', { tag: '@soak' }, async ({ lab, browser }) => {
+  const link = await prepare(lab);
+  const right = await student(browser, link, 'S. Right', solves);
+  const wrong = await student(browser, link, 'S. Wrong', watches);
+  const folder = await mkdtemp(join(tmpdir(), 'synod-class-'));
+  try {
+    const challenge = join(folder, 'challenge.txt');
+    await writeFile(challenge, CHALLENGE);
+    const handedIn = Array.from({ length: CLASS }, (_, i) => {
+      const solved = i % 3 !== 0;
+      const text = solved ? right.replace('"S. Right"', `"Student ${i}"`) : wrong.replace('"S. Wrong"', `"Student ${i}"`);
+      return { file: join(folder, `${i}.synod`), author: `Student ${i}`, text: i === 7 ? text.slice(0, -200) : text, solved };
+    });
+    for (const { file, text } of handedIn) await writeFile(file, text);
+    const { code, said } = await grade(
+      challenge,
+      handedIn.map((h) => h.file),
+    );
+    expect(code).toBe(1);
+    expect(said.challenge).toBe('Mend the gap, and bring n5 back');
+    expect(said.grades.map((g) => g.verdict)).toEqual(handedIn.map((h, i) => (i === 7 ? 'refused' : h.solved ? 'passed' : 'failed')));
+    expect(said.grades[1]).toMatchObject({ author: 'Student 1', acts: 1 });
+    expect(said.grades[0]!.why).toContain('applied 9 everywhere');
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});

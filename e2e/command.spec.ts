@@ -1,7 +1,6 @@
-// A command by hand: from the form to every node's state machine, and back.
 import { CALM, expect, test } from './lab.ts';
 
-test('a command sent by hand is chosen, applied on every node, and answered', async ({ lab }) => {
+test('a manually sent command is chosen, applied on every node, and answered', async ({ lab }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('key');
@@ -20,7 +19,7 @@ test('a command sent by hand is chosen, applied on every node, and answered', as
   await expect(lab.event('key=42').first()).toBeVisible();
 });
 
-test('reading, deleting and comparing go through the log as well', async ({ lab, page }) => {
+test('get, delete and compare-and-set also go through the log', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Clients');
   const latest = drawer.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first();
@@ -42,7 +41,7 @@ test('reading, deleting and comparing go through the log as well', async ({ lab,
   await send('delete', 'mine');
 });
 
-test('a command that cannot be is refused beside its field, and nothing is sent', async ({ lab }) => {
+test('an invalid command shows an error next to its field and is not sent', async ({ lab }) => {
   await lab.openWorld(CALM);
   const { event } = await lab.digest();
   const drawer = await lab.openDrawer('Clients');

@@ -1,4 +1,4 @@
-// Regions and comparisons: the leader's question from the first screen, regions in a running world, and links that measure again.
+// Tests regions, leader placement and protocol comparisons, and links that repeat a measurement.
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { comparisonText } from '../tools/measure-protocols.ts';
@@ -12,40 +12,36 @@ async function copied(lab: Lab, button: Locator): Promise<string> {
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** In a page that has measured nothing. */
+/** Opens the link in a fresh page, so that no earlier result is reused. */
 async function follow(lab: Lab, link: string): Promise<void> {
   await lab.page.goto('about:blank');
   await lab.page.goto(link);
 }
 
-test(
-  'one press answers whether the leader should be in the middle; link and command line repeat it',
-  { tag: '@soak' },
-  async ({ lab, page }) => {
-    await lab.openPaused();
-    await lab.button('Compare regions and protocols').click();
-    const dialog = page.getByRole('dialog', { name: 'Compare' });
-    const answer = dialog.getByRole('status');
-    await expect(answer).toContainText('Partly. A leader in the middle, East US, commits in');
+test('one click compares leader placements, and the link and the CLI reproduce the result', { tag: '@soak' }, async ({ lab, page }) => {
+  await lab.openPaused();
+  await lab.button('Compare regions and protocols').click();
+  const dialog = page.getByRole('dialog', { name: 'Compare' });
+  const answer = dialog.getByRole('status');
+  await expect(answer).toContainText('Partly. A leader in the middle, East US, commits in');
 
-    await dialog.getByRole('radio', { name: 'n3' }).click();
-    await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
-    await expect(answer).toContainText('A leader in the middle, West US,');
-    const said = await answer.innerText();
-    const link = await copied(lab, dialog.getByRole('button', { name: 'Copy a link' }));
-    await follow(lab, link);
-    await expect(answer).toHaveText(said);
-    const saving = page.waitForEvent('download');
-    await dialog.getByRole('button', { name: 'Save as Markdown' }).click();
-    expect(comparisonText(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
+  await dialog.getByRole('radio', { name: 'n3' }).click();
+  await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
+  await expect(answer).toContainText('A leader in the middle, West US,');
+  const said = await answer.innerText();
+  const link = await copied(lab, dialog.getByRole('button', { name: 'Copy a link' }));
+  await follow(lab, link);
+  await expect(answer).toHaveText(said);
+  const saving = page.waitForEvent('download');
+  await dialog.getByRole('button', { name: 'Save as Markdown' }).click();
+  expect(comparisonText(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
 
-    await dialog.getByRole('button', { name: 'Open the run “Leader in Japan East: Raft, seed 1”' }).click();
-    await expect(page.locator('[data-tag-of="3"]')).toContainText('Japan East');
-    await expect(lab.card(3)).toHaveAttribute('data-role', 'leader');
-  },
-);
+  await dialog.getByRole('button', { name: 'Open the run “Leader in Japan East: Raft, seed 1”' }).click();
+  await expect(page.locator('[data-tag-of="3"]')).toContainText('Japan East');
+  await expect(lab.card(3)).toHaveAttribute('data-role', 'leader');
+});
 
-test('the key opens the costs of the protocols; words and rules are a tab away', async ({ lab, page }) => {
+test('the shortcut opens the protocol cost comparison, which has a tab for terms and rules', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('Shift+R');
   const dialog = page.getByRole('dialog', { name: 'Compare' });
@@ -58,7 +54,7 @@ test('the key opens the costs of the protocols; words and rules are a tab away',
   await expect(page.getByRole('dialog', { name: /^What if/ })).toContainText('Raft');
 });
 
-test('a running cluster is put into regions, with a round trip of one’s own', async ({ lab, page }) => {
+test('a running cluster can be placed in regions with a custom round-trip time', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('combobox', { name: 'Where the cluster is' }).click();

@@ -1,4 +1,4 @@
-// A lecture prepared by hand: three cues, two of which ask something. For journeys, and for pictures of the page.
+// A sample lecture with three cues, two of which have questions. Used by end-to-end tests and screenshots.
 import type { Page } from '@playwright/test';
 import { expect, type Lab } from './lab.ts';
 
@@ -14,7 +14,7 @@ interface Cue {
   readonly title: string;
   readonly notes: string;
   readonly ask?: string;
-  /** The first is the right one. */
+  /** The first answer is the correct one. */
   readonly answers?: readonly string[];
   readonly why?: string;
 }
@@ -53,7 +53,7 @@ export async function makeCue(page: Page, { title, notes, ask, answers = [], why
   await expect(dialog).toHaveCount(0);
 }
 
-/** A run with three cues; its third one is shown. */
+/** Creates a run with three cues and leaves the playhead at the third. */
 export async function prepare(lab: Lab): Promise<void> {
   const { page } = lab;
   await lab.openWorld(WORLD);

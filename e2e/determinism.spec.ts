@@ -1,5 +1,5 @@
-// The same run in Node and in the browser, to the byte: each ready world is executed here, and there by the page: from its text to the moment
-// at which a person first sees it, and from a file made here, thousands of events on.
+// Built-in scenarios must give identical digests in Node and in the browser, both when opened from text and when loaded from a trace that
+// Node saved thousands of events later.
 import { printDigest } from '../src/base/digest.ts';
 import { onlyTitle } from '../src/core/history/about.ts';
 import { Moment } from '../src/core/history/moment.ts';
@@ -21,7 +21,7 @@ function opened(world: ReadyWorld): OpenedScenario {
   return result.value;
 }
 
-/** Executed here, as far as asked, or to where it stops of itself. */
+/** Executes the scenario in Node for up to `events` events, stopping early at a violation or when no events remain. */
 function execute({ header, journal }: OpenedScenario, events: number): Moment {
   const moment = Moment.first(header);
   while (moment.event < events && moment.violation === null && moment.step(journal) !== null);

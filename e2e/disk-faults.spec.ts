@@ -1,16 +1,16 @@
-// What a disk can do to a node, by keyboard: full and freed, stalled, torn, damaged, lost; crashed between a write and its sync; a battery that
-// fails; and the way back from a lost disk, a new identity (D8). Each is seen on the card, in the stored log and in the list of events.
+// Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
+// disk loss (D8).
 import { Hands } from './hands.ts';
 import { CALM, expect, test, textOn, type Lab } from './lab.ts';
 
-test('a disk is filled and freed, stalled, and its node crashed at a write', async ({ lab }) => {
+test('a disk is filled, freed and stalled, and its node crashes at a write', async ({ lab }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM);
   const drawer = await hands.drawer(5, 'Disks');
   const faults = drawer.getByRole('list', { name: 'Faults of the disk of n2' });
   await hands.choose(drawer.getByRole('radiogroup', { name: 'Whose disk' }), 'n2');
 
-  await test.step('full: at its next write it stops and says so; freed, it comes back', async () => {
+  await test.step('a full disk stops the node at its next write, and freeing it brings the node back', async () => {
     await hands.press(faults.getByRole('button', { name: 'Fill it' }));
     await hands.goOnUntil('disk-full n2');
     await expect(lab.card(2)).toHaveAccessibleName(/its disk is full/);
@@ -19,7 +19,7 @@ test('a disk is filled and freed, stalled, and its node crashed at a write', asy
     await expect(lab.event(/room on n2|n2 comes? back|n2.*disk/).first()).toBeVisible();
   });
 
-  await test.step('stalled: what waits for the sync waits', async () => {
+  await test.step('a stalled disk delays the sync', async () => {
     await hands.goOnUntil('write n2');
     await hands.press(faults.getByRole('button', { name: 'Stall it' }));
     await expect(lab.event(/n2’s disk stalls/).first()).toBeVisible();
@@ -27,7 +27,7 @@ test('a disk is filled and freed, stalled, and its node crashed at a write', asy
     expect((await lab.node(2)).disk.sync!.dueAt - (await lab.frame()).at).toBeGreaterThan(400_000);
   });
 
-  await test.step('crashed after a write, before its sync: the row is gone, and what waited for it was never sent', async () => {
+  await test.step('the node crashes between a write and its sync, and restarts', async () => {
     await lab.until('synced n2');
     await hands.press(faults.getByRole('button', { name: 'Crash at a write' }));
     await expect(lab.card(2)).toHaveAccessibleName(/n2, crashed/);
@@ -37,23 +37,19 @@ test('a disk is filled and freed, stalled, and its node crashed at a write', asy
   });
 });
 
-test(
-  'a record in the middle is damaged: the node takes no part, and rejoins under a new identity',
-  { tag: '@soak' },
-  async ({ lab, page }) => {
-    const hands = new Hands(lab);
-    await lab.open();
-    await hands.world('A damaged record');
-    await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
-    await page.keyboard.press('3');
-    const details = page.locator('[data-part="inspector"]');
-    await expect(details).toContainText(/record \d+ of its log is damaged/);
-    await expect(details.getByRole('table')).toContainText(/vote|promise/i);
-    await rejoin(hands, lab, 3);
-  },
-);
+test('a node with a damaged record stays out of the protocol and rejoins under a new identity', { tag: '@soak' }, async ({ lab, page }) => {
+  const hands = new Hands(lab);
+  await lab.open();
+  await hands.world('A damaged record');
+  await expect(lab.card(3)).toHaveAccessibleName(/its disk is damaged/);
+  await page.keyboard.press('3');
+  const details = page.locator('[data-part="inspector"]');
+  await expect(details).toContainText(/record \d+ of its log is damaged/);
+  await expect(details.getByRole('table')).toContainText(/vote|promise/i);
+  await rejoin(hands, lab, 3);
+});
 
-test('a lost disk is told by D8; the node rejoins under a new identity, is taught, and votes', async ({ lab }) => {
+test('a lost disk is detected (D8), and the node rejoins under a new identity, catches up and votes', async ({ lab }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM.replace('cluster 3', 'cluster 5'));
   const drawer = await hands.drawer(5, 'Disks');
@@ -67,7 +63,7 @@ test('a lost disk is told by D8; the node rejoins under a new identity, is taugh
   await rejoin(hands, lab, 4);
 });
 
-/** D8, M5: by the Members of the cluster, as the drawer offers it. */
+/** Rejoins the node under a new identity from the Cluster drawer (D8, M5). */
 async function rejoin(hands: Hands, lab: Lab, node: number): Promise<void> {
   const cluster = await hands.drawer(3, 'Cluster');
   await expect(cluster.getByText(/so it takes no part \(D8\)/)).toBeVisible();
@@ -81,7 +77,7 @@ async function rejoin(hands: Hands, lab: Lab, node: number): Promise<void> {
 }
 
 test(
-  'a torn tail is cut at the restart; damage by hand is found; a failed battery is caught by I4',
+  'restart truncates a torn tail, manual damage is detected, and I4 catches a failed battery',
   { tag: '@soak' },
   async ({ lab, page }) => {
     const hands = new Hands(lab);
@@ -113,7 +109,7 @@ test(
   },
 );
 
-test('devices and sync policies: what is unsafe is marked, and what a crash would cost is counted apart', async ({ lab, page }) => {
+test('devices and sync policies: unsafe settings are flagged, and the cost of a crash is shown', async ({ lab, page }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM.replace('clients=2', 'clients=6 think=0'));
   const drawer = await hands.drawer(5, 'Disks');

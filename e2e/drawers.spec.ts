@@ -1,8 +1,8 @@
-// Every drawer is opened and used; a live control takes effect in the running world, measured in virtual time.
+// Opens and uses every drawer, and checks that live controls affect the running world.
 import { WORLDS } from '../src/core/scenario/worlds.ts';
 import { CALM, expect, test, textOn, type Lab } from './lab.ts';
 
-/** Mean virtual time from request to acknowledgement over the next so many commands of c1, µs. */
+/** Mean virtual time from request to acknowledgement over c1's next `commands` commands, in microseconds. */
 async function commitLatency(lab: Lab, commands: number): Promise<number> {
   let sum = 0;
   const acknowledged = async (): Promise<number> => (await lab.frame()).clients.find((c) => c.name === 'c1')!.acknowledged;
@@ -17,14 +17,14 @@ async function commitLatency(lab: Lab, commands: number): Promise<number> {
   return sum / commands;
 }
 
-test('Disks: the sync latency is turned up in the running world, and commits become slow', async ({ lab, page }) => {
+test('Disks: raising the sync latency slows commits in the running world', async ({ lab, page }) => {
   await lab.openWorld(CALM.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
   const fast = await commitLatency(lab, 3);
   const drawer = await lab.openDrawer('Disks');
   const { event } = await lab.digest();
   await drawer.getByRole('radio', { name: /^Spinning/ }).click();
   await expect.poll(async () => (await lab.frame()).config.syncMicros).toBeGreaterThan(5_000);
-  expect((await lab.digest()).event).toBe(event + 2); // its latency and its throughput
+  expect((await lab.digest()).event).toBe(event + 2); // One input sets the latency and one the throughput.
   await page.keyboard.press('Escape');
   await lab.until('sent Request c1 -> any');
   await lab.until('arrival Reply any -> c1');
@@ -33,7 +33,7 @@ test('Disks: the sync latency is turned up in the running world, and commits bec
   expect(slow - fast).toBeGreaterThan(syncMicros * 0.7);
 });
 
-test('Disks: one node’s own latency by keys, and its reset', async ({ lab }) => {
+test("Disks: one node's latency can be changed by keyboard and reset", async ({ lab }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Disks');
   await drawer.getByRole('radio', { name: 'Each node its own' }).click();
@@ -46,7 +46,7 @@ test('Disks: one node’s own latency by keys, and its reset', async ({ lab }) =
   await expect.poll(async () => (await lab.node(2)).disk.syncMicros).toBe(1_000);
 });
 
-test('Network: a partition with the leader alone, and healed', async ({ lab, page }) => {
+test('Network: the leader can be partitioned off and the partition healed', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('button', { name: 'Leader alone' }).click();
@@ -70,7 +70,7 @@ test('Network: loss and delay in the running world', async ({ lab }) => {
   await expect.poll(async () => (await lab.frame()).config.lossPpm).toBe(0);
 });
 
-test('Cluster: a new world with seven nodes, said to be one', async ({ lab, page }) => {
+test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Cluster');
   const nodes = drawer.getByRole('slider', { name: 'Nodes' });
@@ -83,7 +83,7 @@ test('Cluster: a new world with seven nodes, said to be one', async ({ lab, page
   await expect(page.locator('[data-card]')).toHaveCount(7);
 });
 
-test('Cluster: a rule turned off is confirmed, marked, and caught', async ({ lab, page }) => {
+test('Cluster: disabling a rule needs confirmation and shows a warning', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Cluster');
   await drawer.getByRole('switch', { name: 'Own value' }).click();
@@ -92,7 +92,7 @@ test('Cluster: a rule turned off is confirmed, marked, and caught', async ({ lab
   await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
 });
 
-test('Checks: each is listed with how often it was tried; a broken world stops at the one that fails', async ({ lab, page }) => {
+test('Checks: every check is listed, and a broken world stops at the failing one', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drawer = await lab.openDrawer('Checks');
   for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
@@ -104,7 +104,7 @@ test('Checks: each is listed with how often it was tried; a broken world stops a
   await expect(lab.button('Play')).toBeVisible();
 });
 
-test('Worlds: all are listed, and one of each group is opened, stands, and is played', { tag: '@soak' }, async ({ lab, page }) => {
+test('Worlds: all are listed, and one from each group opens paused and plays', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Worlds');
   expect(WORLDS.length).toBeGreaterThanOrEqual(8);
@@ -117,7 +117,7 @@ test('Worlds: all are listed, and one of each group is opened, stands, and is pl
         .locator('.world-open')
         .click();
       await expect.poll(async () => (await lab.run()).title).toBe(world.title);
-      // It stands on its first moment. The engine's word: the frame may still be the world's before.
+      // The world opens paused. Ask the engine for the event, because the frame may still show the previous world.
       const { event } = await lab.digest();
       await drawer.getByRole('button', { name: 'Play it' }).click();
       const moves = async (): Promise<boolean> => {
@@ -128,7 +128,7 @@ test('Worlds: all are listed, and one of each group is opened, stands, and is pl
     });
 });
 
-test('Help: signs and words, and the way to the keys', async ({ lab, page }) => {
+test('Help: shows the glossary and links to the keyboard shortcuts', async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Help');
   for (const word of ['ballot', 'promise', 'chosen', 'no-op']) await expect(drawer.getByText(word, { exact: true }).first()).toBeVisible();
@@ -136,7 +136,7 @@ test('Help: signs and words, and the way to the keys', async ({ lab, page }) => 
   await expect(page.getByRole('dialog', { name: 'Keys' })).toBeVisible();
 });
 
-test('Events: filtered by words, by node, all of them, and from an event to its cause', async ({ lab, page }) => {
+test('Events: can be filtered by text, and link to their causes', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');

@@ -1,4 +1,4 @@
-// Files dropped on the page, as from a folder of the system.
+// Simulates dragging files from the file manager onto the page.
 import type { Page } from '@playwright/test';
 
 export function dropFiles(

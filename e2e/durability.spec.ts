@@ -1,5 +1,5 @@
-// Nothing that was acknowledged is lost: the browser is killed with SIGKILL at random moments of a loaded run, twice in a row each time; and the
-// stored run is damaged behind the program's back. What was acknowledged is compared with the rows in the database, read without the app.
+// Acknowledged commands must survive SIGKILL of the browser (twice in a row, at random times under load) and external damage to storage.
+// The tests read the database directly, without the app.
 import { expect, test, type Page } from '@playwright/test';
 import type {} from '../src/app/console.ts';
 import { corruptRow, deleteDatabase, deleteRowsOf, deleteSecondCopy } from '../src/runtime/storage/testing/tampering.ts';
@@ -11,14 +11,14 @@ import { missing, storedCommands, toldSoFar, type Told } from './stored-facts.ts
 const KILLS = Number(process.env['SYNOD_KILLS'] ?? 2);
 const QUORUM = 3;
 
-/** A run with much to lose: eight clients that never rest, quick disks, messages lost now and then. */
+/** A high-load scenario: eight busy clients, fast disks and occasional message loss. */
 const LOADED = [
   'title A loaded run',
   'cluster 5 seed=23 clients=8 think=1ms delay=2ms jitter=1ms sync=1ms loss=1% client-timeout=300ms',
   '',
 ].join('\n');
 
-test('SIGKILL twice in a row, at random moments of a loaded run', { tag: '@soak' }, async ({ baseURL }) => {
+test('SIGKILL twice in a row, at random times under load', { tag: '@soak' }, async ({ baseURL }) => {
   const profile = await makeProfile();
   let emptied = 0;
   let browser = await startBrowser(BROWSER.executablePath, profile);
@@ -32,7 +32,7 @@ test('SIGKILL twice in a row, at random moments of a loaded run', { tag: '@soak'
       await browser.kill();
       for (const start of ['first', 'second']) {
         browser = await startBrowser(BROWSER.executablePath, profile);
-        emptied += await test.step(`kill ${kill + 1}, ${start} start after it`, () => nothingIsLost(browser, baseURL!, told, db));
+        emptied += await test.step(`kill ${kill + 1}, ${start} restart`, () => nothingIsLost(browser, baseURL!, told, db));
         if (start === 'first') await browser.kill();
       }
       told = await playFor(browser.page, 200 + Math.random() * 2_000);
@@ -47,7 +47,7 @@ test('SIGKILL twice in a row, at random moments of a loaded run', { tag: '@soak'
   }
 });
 
-test('SIGKILL, and IndexedDB gone from the profile at the second start', async ({ baseURL }) => {
+test('SIGKILL, with IndexedDB deleted from the profile before the second restart', async ({ baseURL }) => {
   const profile = await makeProfile();
   let browser = await startBrowser(BROWSER.executablePath, profile);
   try {
@@ -71,12 +71,12 @@ test('SIGKILL, and IndexedDB gone from the profile at the second start', async (
   }
 });
 
-/** The run's own. */
+/** Name of the current run's database. */
 const databaseOf = (page: Page): Promise<string> => page.evaluate(() => window.synod.run()!.id);
 
 const count = (told: Told): number => told.clients.reduce((sum, c) => sum + c.acknowledged, 0);
 
-/** Plays fast, looks often at what clients have been told, and returns the last that was seen. */
+/** Plays at high speed while polling the acknowledged commands, and returns the last sample. */
 async function playFor(page: Page, millis: number): Promise<Told> {
   await page.evaluate(() => window.synod.speed(20).then(() => window.synod.play()));
   const until = Date.now() + millis;
@@ -85,10 +85,10 @@ async function playFor(page: Page, millis: number): Promise<Told> {
   return told;
 }
 
-/** Returns 1 where the database was found empty before the app started. */
+/** Asserts that no acknowledged command was lost. Returns 1 if the database was empty before the app started, otherwise 0. */
 async function nothingIsLost({ page }: RealBrowser, baseURL: string, told: Told, db: string): Promise<0 | 1> {
   await blank(page, baseURL);
-  // Once in some kills the browser cannot open its files at once: asked again, it can, or has begun afresh.
+  // After a kill, the browser sometimes cannot open its files at first. On a retry it either succeeds or starts with an empty database.
   let before: Awaited<ReturnType<typeof storedCommands>> = null;
   await expect(async () => void (before = await page.evaluate(storedCommands, db))).toPass();
   if (before !== null) expect(missing(told, before, QUORUM), 'acknowledged, and not on a quorum of disks').toEqual([]);
@@ -108,7 +108,7 @@ async function ready(page: Page): Promise<void> {
   await page.waitForFunction(() => window.synod?.ready());
 }
 
-/** A page of the app’s origin without the app, and outside of what its service worker answers. */
+/** Opens a blank page on the app's origin, outside the service worker's scope. */
 async function blank(page: Page, baseURL: string): Promise<void> {
   const address = new URL('/blank-page-for-tests', baseURL).href;
   await page.route(address, (route) => route.fulfill({ contentType: 'text/html', body: '<title>Blank</title>' }));
@@ -119,7 +119,7 @@ interface Loss {
   readonly name: string;
   readonly lose: (page: Page, name: string) => Promise<unknown>;
   readonly says: string;
-  /** Another run begins. */
+  /** True if the run is unrecoverable and a new run starts. */
   readonly gone?: boolean;
 }
 
@@ -159,7 +159,7 @@ for (const [i, { name, lose, says, gone }] of LOSSES.entries())
     await page.evaluate(() => window.synod.pause());
     const told = (await page.evaluate(toldSoFar))!;
     await blank(page, baseURL!);
-    // The worker that has just gone may hold its files a moment longer.
+    // The terminated worker may hold its files open briefly.
     await expect(() => lose(page, db)).toPass();
     await page.goto(baseURL!);
     await ready(page);

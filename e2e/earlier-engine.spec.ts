@@ -1,4 +1,4 @@
-// A run of an earlier engine, in the page: it opens as it was, and is moved to today's engine when a person says so.
+// A run from a legacy engine opens unchanged, and migrates to the current engine only on request.
 import { readFileSync } from 'node:fs';
 import { lessonForEngine3, NEEDS_ENGINE_3 } from '../src/runtime/engines/testing.ts';
 import { expect, test, type Lab } from './lab.ts';
@@ -16,7 +16,7 @@ const drop = (lab: Lab, name: string, text: string): Promise<void> =>
     { name, text },
   );
 
-test('a scenario and a lesson that need an earlier engine run there, with a notice', async ({ lab, page }) => {
+test('a scenario and a lesson that need a legacy engine run on it, with a notice', async ({ lab, page }) => {
   const notice = lab.notice('Opened with an earlier engine');
   await lab.openPaused();
   await drop(lab, 'old.txt', NEEDS_ENGINE_3);
@@ -38,13 +38,13 @@ test('a scenario and a lesson that need an earlier engine run there, with a noti
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.title)).toEqual(['A leader', 'A candidate']);
 });
 
-test('a run that an earlier release saved opens as it was, and moves to today’s engine beside it', async ({ lab, page }) => {
+test('a run saved by an earlier release opens unchanged and migrates to a new run on the current engine', async ({ lab, page }) => {
   await lab.openPaused();
   await drop(lab, 'old.synod', OLD);
   await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
   const last = [...OLD.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
   expect((await lab.digest()).digest).toBe(last);
-  // Every order is tried by today's rules, so not of this run.
+  // The model checker supports only the current engine.
   await page.keyboard.press('Shift+V');
   await expect(page.getByRole('button', { name: 'Try every order' })).toHaveCount(0);
   const { id } = await lab.run();
@@ -54,12 +54,12 @@ test('a run that an earlier release saved opens as it was, and moves to today’
   await expect(page.getByRole('button', { name: 'Try every order' })).toBeVisible();
 });
 
-test('a link that an earlier release made opens as it was, in every drawer, goes on, and is kept', async ({ lab, page }) => {
+test('a link from an earlier release opens unchanged, works in every drawer, continues, and survives a reload', async ({ lab, page }) => {
   await lab.open(readFileSync(new URL('engine-3-link.txt', import.meta.url), 'utf8').trim());
-  // As that release showed it.
+  // Values recorded with that release.
   expect(await lab.digest()).toMatchObject({ digest: '19fdfb351c8b2b', event: 4050 });
   await lab.still();
-  // Its frames lack every newer field, and an error of the page fails the journey.
+  // Legacy frames lack all newer fields. Any page error fails the test.
   await lab.card(2).click();
   for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Checks', 'Numbers', 'This run', 'My runs']) {
     await lab.openDrawer(name);

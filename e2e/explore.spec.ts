@@ -1,4 +1,4 @@
-// What can still happen: two candidates and two commands; which command wins is open, and either history can be played, as a branch of its own.
+// With two candidates and two commands, either command can win. The explorer finds both histories, and each plays as its own branch.
 import { expect, test } from './lab.ts';
 
 const DUEL = `
@@ -10,7 +10,7 @@ command x=1 to n1
 command x=2 to n3
 `;
 
-test('a student asks what can still happen, plays one outcome, then the other', { tag: '@smoke' }, async ({ lab, page }) => {
+test('a student explores the possible outcomes and plays each of them', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openWorld(DUEL);
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');

@@ -1,4 +1,4 @@
-// The run as something else, by keyboard: pictures, a picture for each message, films, the stand-alone page, texts; each file is looked into.
+// Exports a run in every format by keyboard and inspects each downloaded file.
 import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
@@ -30,7 +30,7 @@ async function choose(dialog: Locator, format: string): Promise<void> {
   while (!(await wanted.isChecked())) await dialog.page().keyboard.press('ArrowDown');
 }
 
-/** The left or right one of two. */
+/** Selects an option in a horizontal radio group with the arrow keys. */
 async function pick(dialog: Locator, label: string, option: string): Promise<void> {
   const radios = dialog.getByRole('radiogroup', { name: label });
   await radios.getByRole('radio', { checked: true }).focus();
@@ -53,7 +53,7 @@ async function setField(dialog: Locator, label: string, value: number): Promise<
   await dialog.page().keyboard.press('Enter');
 }
 
-test('the space–time diagram as it stands, as SVG and as PNG', async ({ lab, page }) => {
+test('exports the current space-time diagram as SVG and PNG', async ({ lab, page }) => {
   await lab.openWorld(WORLD);
   await page.keyboard.press('q');
   await expect(page.getByRole('application', { name: 'Space–time diagram' })).toBeVisible();
@@ -70,7 +70,7 @@ test('the space–time diagram as it stands, as SVG and as PNG', async ({ lab, p
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
 });
 
-test('the picture of the moment shown, as SVG and as PNG', { tag: '@smoke' }, async ({ lab, page }) => {
+test('exports an image of the current state as SVG and PNG', { tag: '@smoke' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const frame = await lab.frame();
   const svg = await exported(dialog);
@@ -78,7 +78,7 @@ test('the picture of the moment shown, as SVG and as PNG', { tag: '@smoke' }, as
   const text = svg.bytes.toString('utf8');
   expect(text).toContain(`${frame.event.toLocaleString('en')} events`);
   expect(text).not.toMatch(/var\(|href=|url\(/);
-  // What the file shows is what a browser shows of it, and of nothing else.
+  // The browser must be able to decode the file on its own.
   const drawn = await page.evaluate(async (file) => {
     const image = new Image();
     image.src = URL.createObjectURL(new Blob([file], { type: 'image/svg+xml' }));
@@ -93,7 +93,7 @@ test('the picture of the moment shown, as SVG and as PNG', { tag: '@smoke' }, as
   expect([png.bytes.readUInt32BE(16), png.bytes.readUInt32BE(20)]).toEqual([3840, 2160]);
 });
 
-test('a picture for each message, with its sentence; too many are refused with their number', async ({ lab }) => {
+test('exports a captioned image per message, and rejects a range with too many', async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   await choose(dialog, 'Picture for each message');
@@ -129,7 +129,7 @@ test('a picture for each message, with its sentence; too many are refused with t
   );
 });
 
-test('a film as WebM and as GIF is as long as was said, picture by picture', { tag: '@soak' }, async ({ lab, page }) => {
+test('WebM and GIF videos have the duration shown in the dialog', { tag: '@soak' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   await choose(dialog, 'Film');
@@ -161,7 +161,7 @@ test('a film as WebM and as GIF is as long as was said, picture by picture', { t
   expect(Math.abs(gif.seconds - (await seconds()))).toBeLessThan(0.11);
 });
 
-/** Blocks of a GIF, one after another: how many pictures, and how long they stand. */
+/** Parses a GIF's blocks to get its size, frame count and total duration. */
 function readGif(b: Buffer): { readonly width: number; readonly height: number; readonly pictures: number; readonly seconds: number } {
   expect(b.subarray(0, 6).toString('latin1')).toBe('GIF89a');
   let at = 13 + ((b[10]! & 0x80) === 0 ? 0 : 3 * 2 ** ((b[10]! & 7) + 1));
@@ -184,7 +184,7 @@ function readGif(b: Buffer): { readonly width: number; readonly height: number; 
   return { width: b.readUInt16LE(6), height: b.readUInt16LE(8), pictures, seconds: hundredths / 100 };
 }
 
-test('every text, and the page that stands alone', { tag: '@soak' }, async ({ lab }) => {
+test('exports every text format and the standalone page', { tag: '@soak' }, async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
   for (const { title, extension } of EXPORTS)
@@ -205,7 +205,7 @@ test('every text, and the page that stands alone', { tag: '@soak' }, async ({ la
   expect(page.bytes.toString('utf8')).toContain(`data-event="${event}"`);
 });
 
-test('a long export says how far it is, goes on while the dialog is closed, and is cancelled', { tag: '@soak' }, async ({ lab, page }) => {
+test('a long export shows progress, continues while the dialog is closed, and can be canceled', { tag: '@soak' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.synod.runUntil('acknowledged 400'));
@@ -219,14 +219,14 @@ test('a long export says how far it is, goes on while the dialog is closed, and 
   await dialog.getByRole('button', { name: 'Export', exact: true }).click();
   await expect(dialog.getByRole('status')).toHaveText(/^Drawing and encoding: [\d,]+ of [\d,]+\.$/);
   await expect(dialog.getByRole('progressbar')).toBeVisible();
-  // Closed, it goes on; opened again, it can be cancelled.
+  // The export continues while the dialog is closed, and can be canceled after reopening it.
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
   await page.keyboard.press('Shift+S');
   await dialog.getByRole('button', { name: 'Cancel the export' }).press('Enter');
   await expect(dialog.getByRole('button', { name: 'Export', exact: true })).toBeVisible();
   await expect(dialog.getByRole('status')).toHaveText('');
-  // And another can be made at once.
+  // A new export can start immediately.
   await choose(dialog, 'Picture');
   expect((await exported(dialog)).name).toMatch(/\.svg$/);
 });

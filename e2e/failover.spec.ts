@@ -1,8 +1,11 @@
-// The leader is crashed with slots in flight: another is elected, adopts what may have been chosen, fills the gap. Stage, log, events and
-// time track must tell one and the same story. With SYNOD_PICTURES=1 the README's picture is made on the way.
+// The leader crashes with slots in flight. The new leader adopts what may have been chosen and fills the gap, and the stage, log, event
+// list and timeline must agree. SYNOD_PICTURES=1 also saves the README screenshot.
 import { expect, test } from './lab.ts';
 
-/** As the ready world of that name, but the crash is left to the journey: Accepts for slot 7 are under way, those for 8 and most for 9 are lost. */
+/**
+ * Like the built-in scenario of the same name, but without the crash. Accepts for slot 7 are in flight; all for slot 8 and some for slot 9
+ * are lost.
+ */
 const OPEN_SLOTS = `
 title Three slots open
 cluster 5 seed=7 timeout=120ms heartbeat=40ms think=30ms client-timeout=300ms
@@ -15,7 +18,7 @@ drop Accept 9 n5 -> n2
 `;
 
 test(
-  'the leader crashes with slots in flight: the next one adopts, fills with a no-op, and every view says the same',
+  'the leader crashes with slots in flight: the next leader adopts entries, fills the gap with a no-op, and all views agree',
   { tag: '@smoke' },
   async ({ lab, page }) => {
     await lab.openWorld(OPEN_SLOTS);
@@ -34,7 +37,7 @@ test(
       await expect(lab.cell(3, 8)).toHaveAttribute('data-state', 'gap');
     });
 
-    await test.step('another is elected', async () => {
+    await test.step('a new leader is elected', async () => {
       await lab.until('leader');
       const { leader } = await lab.frame();
       await expect(lab.card(leader!.node)).toHaveAttribute('data-role', 'leader');
@@ -45,7 +48,7 @@ test(
       await expect(lab.event(/adopts .* in slot 7 and .* in slot 9/).first()).toBeVisible();
     });
 
-    await test.step('the gap is filled and everything goes on', async () => {
+    await test.step('the gap is filled and progress resumes', async () => {
       const { leader } = await lab.frame();
       await lab.until('no-op 8 and applied 9 on n1 and applied 9 on n2 and applied 9 on n3 and applied 9 on n4');
       await expect(lab.cell(0, 8)).toHaveText('∅');
@@ -55,14 +58,14 @@ test(
       }
       const { log, nodes } = await lab.frame();
       expect(log.truth[8 - log.first]!.ballot!.node).toBe(leader!.node);
-      // What is drawn on the cards is what the grid shows.
+      // The node cards agree with the frame that the log grid shows.
       for (const n of nodes.filter((n) => n.status === 'up'))
         await expect(lab.card(n.id)).toHaveAccessibleName(new RegExp(`applied up to slot ${n.appliedIndex}`));
       const kinds = (await lab.run()).marks.map((m) => m.kind);
       for (const kind of ['crash', 'election', 'filled', 'adopted'] as const) expect(kinds).toContain(kind);
     });
 
-    await test.step('the crashed one comes back and catches up', async () => {
+    await test.step('the crashed node restarts and catches up', async () => {
       await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Restart n5' }).click();
       await lab.until('applied 9 on n5');
       await expect(lab.cell(5, 8)).toHaveText('∅');
@@ -72,7 +75,7 @@ test(
   },
 );
 
-test('the picture of the README: a moment after the crash, another leads and fills the gap', async ({ lab, page }) => {
+test('the README screenshot: a new leader fills the gap shortly after the crash', async ({ lab, page }) => {
   await lab.openWorld(OPEN_SLOTS);
   await page.keyboard.press('x');
   await lab.until('filling 8');

@@ -1,10 +1,10 @@
-// A run saved and opened again is the same to the byte. What is no such file is refused with a sentence, and the open run stays as it is.
+// A saved run reopens byte for byte. An invalid file is rejected with a message and leaves the open run unchanged.
 import { readFile } from 'node:fs/promises';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
 const OTHER = CALM.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
 
-/** By the button; returns the file's name and text. */
+/** Clicks Save and returns the downloaded file's name and text. */
 async function save(lab: Lab): Promise<{ readonly name: string; readonly text: string }> {
   const downloading = lab.page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
@@ -12,14 +12,14 @@ async function save(lab: Lab): Promise<{ readonly name: string; readonly text: s
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
 
-/** By the file picker. */
+/** Opens a file through the file picker. */
 async function choose(lab: Lab, name: string, text: string): Promise<void> {
   const choosing = lab.page.waitForEvent('filechooser');
   await lab.button('Open a saved run').click();
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 }
 
-test('saved and opened elsewhere, a run with a crash and a branch has the same digests', { tag: '@smoke' }, async ({ lab, page }) => {
+test('a run with a crash and a branch has the same digests after saving and reopening', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const early = await lab.digest();
   await page.keyboard.press('x');
@@ -45,7 +45,7 @@ test('saved and opened elsewhere, a run with a crash and a branch has the same d
     .click();
   await expect.poll(async () => (await lab.digest()).event).toBe(first.event);
   expect((await lab.digest()).digest).toBe(first.digest);
-  // And saved again it is the same text.
+  // Saving again gives identical text.
   await page
     .getByRole('list', { name: 'Branches' })
     .getByRole('button', { name: /^Return to the branch/ })
@@ -77,7 +77,7 @@ const BAD: readonly BadFile[] = [
   { name: 'of noise', spoil: () => '\u0000\u0001\u0002 not even JSON', says: /expected/ },
 ];
 
-test('a file that cannot be is refused with a sentence, and the open run is untouched', async ({ lab }) => {
+test('an invalid file is rejected with a message, and the open run is unchanged', async ({ lab }) => {
   await lab.openWorld(CALM);
   const { text } = await save(lab);
   const before = await lab.digest();

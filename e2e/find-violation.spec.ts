@@ -1,11 +1,11 @@
-// Find a violation, by keyboard: a rule is turned off, the search finds what that breaks, and plays it up to the event that breaks the check.
+// Violation search: disable a rule, search for a violation, and play the run up to it.
 import { readFile } from 'node:fs/promises';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
 const found = (lab: Lab) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
 
-test('by keys alone: a rule off, found, made smaller, played to the violation, and marked as broken', async ({ lab, page }) => {
+test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const { keyboard } = page;
   await keyboard.press('v');
@@ -13,7 +13,7 @@ test('by keys alone: a rule off, found, made smaller, played to the violation, a
   const begin = drawer.getByRole('button', { name: 'Find a violation', exact: true });
   await expect(begin).toBeFocused();
 
-  await test.step('the rule is chosen in its list', async () => {
+  await test.step('choose the rule from the list', async () => {
     for (const _ of ['to seed', 'from seed', 'rule']) await keyboard.press('Shift+Tab');
     await expect(drawer.getByRole('combobox', { name: 'Rule turned off' })).toBeFocused();
     await keyboard.press('Enter');
@@ -26,7 +26,7 @@ test('by keys alone: a rule off, found, made smaller, played to the violation, a
     await expect(drawer.getByText('A promise leaves the node before its record is synced (rule D2 off).')).toBeVisible();
   });
 
-  await test.step('the search finds, and makes smaller', async () => {
+  await test.step('the search finds a violation and shrinks it', async () => {
     for (const _ of ['from seed', 'to seed', 'begin']) await keyboard.press('Tab');
     await expect(begin).toBeFocused();
     await keyboard.press('Enter');
@@ -36,7 +36,7 @@ test('by keys alone: a rule off, found, made smaller, played to the violation, a
     await expect(begin).toBeFocused();
   });
 
-  await test.step('it is played up to the violation', async () => {
+  await test.step('the run plays up to the violation', async () => {
     await keyboard.press('Tab');
     await expect(found(lab).getByRole('button', { name: 'Play it' })).toBeFocused();
     await lab.played(() => keyboard.press('Enter'));
@@ -50,7 +50,7 @@ test('by keys alone: a rule off, found, made smaller, played to the violation, a
     await expect.poll(() => lab.frame().then(({ violation, event }) => violation?.event === event - 1)).toBe(true);
   });
 
-  await test.step('the drawer is closed, and what was found is there when it is opened again', async () => {
+  await test.step('the result survives closing and reopening the drawer', async () => {
     await keyboard.press('v');
     await expect(drawer).toHaveCount(0);
     await expect(lab.card(1)).toBeVisible();
@@ -59,7 +59,7 @@ test('by keys alone: a rule off, found, made smaller, played to the violation, a
   });
 });
 
-test('what was found is saved as a scenario that gives the same violation', async ({ lab, page }) => {
+test('the result can be saved as a scenario that reproduces the violation', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
@@ -75,10 +75,7 @@ test('what was found is saved as a scenario that gives the same violation', asyn
   await expect(found(lab).locator('pre')).toContainText('break=reply-early');
 });
 
-test('with every rule on nothing is found, and that is said; a search can be stopped; seeds that do not fit are refused', async ({
-  lab,
-  page,
-}) => {
+test('with all rules on, the search reports no violation; it can be stopped, and rejects an invalid seed range', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const checks = await lab.openDrawer('Checks');
   await checks.getByRole('radio', { name: 'Search' }).click();

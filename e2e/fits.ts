@@ -1,7 +1,7 @@
-// What a machine can see of a page on a phone or a tablet: cards that overlap, what lies beyond the window, text and targets that are too small.
+// Automated layout checks for phones and tablets: overlapping cards, overflow, and text or touch targets that are too small.
 import type { Page } from '@playwright/test';
 
-/** Sentences; none: all is well. What moves has come to rest first. */
+/** Waits for the layout to settle, then returns a description of each problem found. */
 export async function faults(page: Page): Promise<string[]> {
   await page.evaluate(async () => {
     for (let i = 0; i < 3; i++) await new Promise((done) => requestAnimationFrame(done));
@@ -13,13 +13,13 @@ export async function faults(page: Page): Promise<string[]> {
 function look(): string[] {
   const LEAST_TARGET = 40;
   const LEAST_TEXT = 12;
-  // Below this, Safari zooms in when a field is touched.
+  // Safari zooms in when a field with a smaller font gets focus.
   const LEAST_FIELD = 16;
-  // Six lines.
+  // Six lines of text.
   const LEAST_LESSON = 132;
-  // Marks in a picture of data: lists and buttons do the same.
+  // Elements in data visualizations are exempt, because lists and buttons offer the same actions.
   const DATA = '.stage-picture, .timeline, .log-grid, .events-rows, .space-time, .unseen, .shell-skips';
-  // Made to be scrolled sideways.
+  // These elements scroll horizontally by design.
   const SIDEWAYS = '.events-topics, .grades-table';
   const found = new Set<string>();
   const nameOf = (e: Element): string => (e.getAttribute('aria-label') ?? e.textContent ?? '').trim().slice(0, 40);
@@ -51,7 +51,7 @@ function look(): string[] {
       !e.matches('[aria-label], [aria-labelledby]')
     )
       found.add(`a button has no name (${nameOf(e) || e.className})`);
-    // A touch on a box’s label counts, and one on the area that is laid over a switch.
+    // The touch target includes a checkbox's label and a switch's `::before` overlay.
     const box = ((e.matches('[type=checkbox], [type=radio]') ? e.closest('label') : null) ?? e).getBoundingClientRect();
     const area = getComputedStyle(e, '::before');
     const { left, right } = box;

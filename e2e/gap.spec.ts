@@ -1,4 +1,3 @@
-// One Accept is dropped by hand on a paused run: a gap in one node's log, found and closed.
 import { settle } from '../tools/pictures/settle.ts';
 import { expect, test } from './lab.ts';
 
@@ -11,13 +10,13 @@ command x=1
 run until applied 1 everywhere
 `;
 
-test('one Accept dropped on a paused run leaves a gap in one log, and it is closed', async ({ lab, page }) => {
+test("dropping one Accept leaves a gap in one node's log, which is later filled", async ({ lab, page }) => {
   await lab.openWorld(BEFORE);
   await page.evaluate(() => window.synod.input({ kind: 'command', operation: { op: 'put', key: 'x', value: '2' } }));
   await lab.until('in flight 1 Accept 2 n1 -> n2');
   const accept = (await lab.frame()).flights.find((f) => f.type === 'Accept' && f.slot === 2 && f.to === 2)!;
 
-  await test.step('the message is clicked, read and dropped', async () => {
+  await test.step('select, inspect and drop the message', async () => {
     await settle(page);
     await page.locator(`[data-flight="${accept.id}"] .stage-flight-hit`).click({ force: true });
     const inspector = page.locator('[data-part="inspector"]');
@@ -30,7 +29,7 @@ test('one Accept dropped on a paused run leaves a gap in one log, and it is clos
     await expect(lab.event(/n1’s Accept \(2, .*to n2 is dropped by hand/).first()).toBeVisible();
   });
 
-  await test.step('a later slot arrives: the gap is there to be seen', async () => {
+  await test.step('a later slot arrives and reveals the gap', async () => {
     await page.evaluate(() => window.synod.input({ kind: 'command', operation: { op: 'put', key: 'x', value: '3' } }));
     await lab.until('voted 3 on n2');
     await expect(lab.cell(2, 2)).toHaveText('none');
@@ -38,14 +37,14 @@ test('one Accept dropped on a paused run leaves a gap in one log, and it is clos
     await expect(lab.cell(3, 2)).not.toHaveText('none');
   });
 
-  await test.step('it is closed', async () => {
+  await test.step('the gap is filled', async () => {
     await lab.until('applied 3 on n2');
     await expect(lab.cell(2, 2)).toHaveAttribute('data-state', 'applied');
     await expect(lab.cell(2, 2)).toHaveText('x=2');
   });
 });
 
-test('a slot selected in the grid says who voted and why', async ({ lab, page }) => {
+test('selecting a slot in the grid shows which nodes voted', async ({ lab, page }) => {
   await lab.openWorld(BEFORE);
   await lab.cell(0, 1).click();
   const inspector = page.locator('[data-part="inspector"]');

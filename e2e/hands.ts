@@ -1,8 +1,8 @@
-// The page by keyboard alone: everything is reached with Tab and worked with the keys of its kind, as a person without a pointer does.
+// Operates the page by keyboard alone: reaches each control with Tab and uses the keys for its role.
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Lab } from './lab.ts';
 
-/** Stops of the keyboard that a page may have between two things. */
+/** Maximum number of Tab presses to reach an element. */
 const MAX_STOPS = 160;
 
 export class Hands {
@@ -14,7 +14,7 @@ export class Hands {
     this.page = lab.page;
   }
 
-  /** Tab, or Shift and Tab where it stands before the focus, until it has the focus. */
+  /** Presses Tab or Shift+Tab until the element has focus. */
   async reach(what: Locator): Promise<void> {
     await expect(what).toBeVisible();
     for (let n = 0; n < MAX_STOPS; n++) {
@@ -34,26 +34,26 @@ export class Hands {
     await this.page.keyboard.press(key);
   }
 
-  /** One of a few: the arrows go about in a group of radio buttons. */
+  /** Selects an option in a radio group with the arrow keys. */
   async choose(group: Locator, name: string | RegExp): Promise<void> {
     const wanted = group.getByRole('radio', { name });
     const checked = group.getByRole('radio', { checked: true });
     await this.reach((await checked.count()) > 0 ? checked : group.getByRole('radio').first());
     const there = (): Promise<boolean> => wanted.evaluate((e) => e === document.activeElement);
     for (let n = 0; n < 12 && !(await there()); n++) await this.page.keyboard.press('ArrowRight');
-    // What was passed on the way may take effect in the run a moment later.
+    // Options passed along the way may take effect late, so retry.
     await expect(async () => {
       if (!(await wanted.isChecked())) await this.page.keyboard.press('Space');
       await expect(wanted).toBeChecked({ timeout: 2_000 });
     }).toPass();
   }
 
-  /** One of many: the list opens, the arrows go down in it. */
+  /** Opens a dropdown and selects an option with the arrow keys. */
   async select(list: Locator, option: string | RegExp): Promise<void> {
     await this.press(list);
     const wanted = this.page.getByRole('option', { name: option });
     await expect(wanted).toBeVisible();
-    // The focus follows a key a moment later: each is waited for.
+    // Focus moves asynchronously, so wait after each key.
     const options = this.page.getByRole('option');
     const at = await wanted.evaluate((e) => [...document.querySelectorAll('[role="option"]')].indexOf(e));
     await this.page.keyboard.press('Home');
@@ -71,7 +71,7 @@ export class Hands {
     for (let n = 0; n < times; n++) await this.page.keyboard.press(key);
   }
 
-  /** A drawer by its place in the rail, ⇧ 1 – 9. */
+  /** Opens a drawer by its position in the rail (Shift+1 to Shift+9). */
   async drawer(place: number, name: string): Promise<Locator> {
     await this.page.keyboard.press(`Shift+Digit${place}`);
     const drawer = this.lab.drawer(name);
@@ -85,7 +85,7 @@ export class Hands {
     await expect(this.page.locator('#drawer')).toHaveCount(0);
   }
 
-  /** A ready world by its title: W, a search, Enter. It stands still where it opens. */
+  /** Opens a built-in scenario by searching for its title, and pauses it. */
   async world(title: string): Promise<void> {
     const drawer = await this.drawer(2, 'Worlds');
     await this.reach(drawer.getByRole('textbox', { name: 'Search the worlds' }));
@@ -96,7 +96,7 @@ export class Hands {
     await this.closeDrawer();
   }
 
-  /** A folded part of a drawer, opened. */
+  /** Expands a collapsed section of a drawer. */
   async unfold(drawer: Locator, title: string): Promise<Locator> {
     const part = drawer.locator('details').filter({ has: this.page.getByRole('heading', { name: title }) });
     await this.press(part.locator('summary'));
@@ -104,7 +104,7 @@ export class Hands {
     return part;
   }
 
-  /** G, a condition of one's own, Enter. */
+  /** Runs to a custom condition through the "Go on until" dialog. */
   async goOnUntil(condition: string): Promise<void> {
     await this.page.keyboard.press('g');
     const dialog = this.page.getByRole('dialog', { name: 'Go on until' });

@@ -1,5 +1,5 @@
-// Homework, from the teacher’s question to the table of grades: an assignment made from a moment, solved by three students in profiles of their own (one
-// rightly, one wrongly, one by copying), and graded from the ZIP of a learning platform, on the page and on the command line.
+// The full homework workflow: a teacher creates an assignment, three students submit (one correct, one wrong, one copied), and a learning
+// platform's ZIP is graded in the app and by the CLI.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ interface Assigned {
   readonly link: string;
 }
 
-/** From the moment shown: a question, a goal from the list, and one that is typed. */
+/** Creates an assignment from the current state, with a question, a preset goal and a custom goal. */
 async function assign(lab: Lab): Promise<Assigned> {
   const { page } = lab;
   await lab.openDrawer('Lessons');
@@ -48,7 +48,7 @@ async function assign(lab: Lab): Promise<Assigned> {
   await expect(dialog.getByText('Slot 8 is filled with a no-op')).toBeVisible();
   const text = await textOf(await saved(page, dialog.getByRole('button', { name: 'Save as a file' })));
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
-  // The notice lies behind the dialog; it is said all the same.
+  // The dialog covers the notice, but the live region still announces it.
   await expect(page.getByRole('log')).toContainText('The link is copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
@@ -62,7 +62,7 @@ interface Student {
   readonly act: (lab: Lab) => Promise<void>;
 }
 
-/** Works at the assignment in a profile of their own, and hands it in; the file. */
+/** Solves the assignment in a new browser profile and returns the text of the submission. */
 async function handedIn(browser: Browser, { name, answer, begin, act }: Student): Promise<string> {
   const profile = await browser.newContext({ acceptDownloads: true });
   try {
@@ -109,7 +109,7 @@ interface Grades {
   }[];
 }
 
-/** The same files, by `synod grade`. */
+/** Grades the same files with `synod grade`. */
 async function graded(assignment: string, zip: Uint8Array): Promise<Grades> {
   const folder = await mkdtemp(join(tmpdir(), 'synod-homework-'));
   try {
@@ -137,7 +137,7 @@ async function graded(assignment: string, zip: Uint8Array): Promise<Grades> {
 test('an assignment is made, solved by three students, and graded from a ZIP', { tag: '@soak' }, async ({ lab, page, browser }) => {
   await lab.openPaused();
   const { event } = await lab.digest();
-  await lab.until('no-op 8'); // a future that the assignment must not give away
+  await lab.until('no-op 8'); // Creates later events, which the assignment must not reveal.
   await page.evaluate((to) => window.synod.seek(to), event);
   await lab.settled();
   const about = await lab.openDrawer('This run');
@@ -170,7 +170,7 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   await expect(row('Cem Kaya')).toContainText('Same answer as Ada Lovelace');
   await expect(row('Ben Müller')).not.toContainText('Same');
 
-  // A cell opens the moment that decided it; from there one comes back.
+  // Clicking a cell opens the run at the event that decided the goal.
   await row('Ada Lovelace')
     .getByRole('button', { name: /no-op: reached/ })
     .click();

@@ -1,14 +1,13 @@
-// Hostile files brought to the page: some of each kind of those that the unit tests make, and real bytes in other encodings. Each is refused in a
-// notice, and the run that is open stands where it stood.
+// Opens a sample of the unit tests' malformed files in the app. Each must be rejected with a notice and leave the open run unchanged.
 import { readFile } from 'node:fs/promises';
 import { hostileFiles } from '../src/core/trace/hostile-testing.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
 
-/** Every so many of the generated ones. */
+/** Only every nth generated file is used. */
 const EVERY = 60;
-/** The browser takes its time to hand over larger ones; the unit tests have them all. */
+/** Larger files are slow to pass to the browser. The unit tests cover them. */
 const MOST_BYTES = 4_000_000;
-/** Opened in part, changed in words alone, or the same text as another program saves it. */
+/** Matches variants that do open: partially, with only wording changed, or in another encoding. */
 const OPENS = /swapped|comes last|is a number as text|is a tag|hundred branches|parent is null|byte order mark|UTF-16|end with CR/;
 
 async function bring(lab: Lab, name: string, buffer: Buffer): Promise<string> {
@@ -20,7 +19,7 @@ async function bring(lab: Lab, name: string, buffer: Buffer): Promise<string> {
   return (await notice.textContent()) ?? '';
 }
 
-test('hostile files are refused by the page, and the open run stands where it stood', { tag: '@soak' }, async ({ lab, page }) => {
+test('hostile files are rejected, and the open run is unchanged', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();

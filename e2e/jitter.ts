@@ -1,8 +1,8 @@
-// Random delays in the page, as a busy machine makes them: for finding races. SYNOD_JITTER is the longest delay in ms.
+// Injects random delays into the page to expose races. SYNOD_JITTER is the maximum delay in ms.
 
 export const JITTER_MILLIS = Number(process.env['SYNOD_JITTER'] ?? 0);
 
-/** Runs in the page. Animation frames stop for a while, and messages to workers are late but keep their order. */
+/** Runs in the page. Randomly suspends animation frames and delays messages to workers, preserving their order. */
 export function addJitter(most: number): void {
   const later = setTimeout.bind(window);
   const request = requestAnimationFrame.bind(window);

@@ -1,7 +1,7 @@
-// What is kept: over a reload, a power failure, an engine that is killed; what a second tab may; and where nothing can be kept.
+// Persistence across reloads, power failures and worker crashes, plus second tabs and unavailable storage.
 import { CALM, expect, Lab, test, textOn, watchErrors } from './lab.ts';
 
-test('loading the page again resumes the run where it was', async ({ lab, page }) => {
+test('reloading resumes the run at the same event', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
@@ -17,7 +17,7 @@ test('loading the page again resumes the run where it was', async ({ lab, page }
   await lab.until('acknowledged 6');
 });
 
-test('a run that plays goes on playing after it is loaded again', async ({ lab, page }) => {
+test('a playing run keeps playing after a reload', async ({ lab, page }) => {
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
   const { session } = await lab.run();
@@ -27,7 +27,7 @@ test('a run that plays goes on playing after it is loaded again', async ({ lab, 
   expect((await lab.run()).session).toBe(session);
 });
 
-test('power failure: every node comes back from its stored disk alone', async ({ lab, page }) => {
+test('after a power failure, every node recovers from its stored disk alone', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;
@@ -47,7 +47,7 @@ test('power failure: every node comes back from its stored disk alone', async ({
   await expect(lab.notice('Undone')).toBeVisible();
 });
 
-test('an engine that is killed is started again from the stored run', async ({ lab, page }) => {
+test('a killed engine restarts from the stored run', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
@@ -58,8 +58,8 @@ test('an engine that is killed is started again from the stored run', async ({ l
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(before.event);
 });
 
-test('an engine that dies by itself is noticed, started again, and the page says so', { tag: '@soak' }, async ({ lab, page }) => {
-  // A hold on the page's worker, so that it can be ended behind the page's back; the page must find out by itself.
+test('an unexpected engine crash is detected, recovered from and reported', { tag: '@soak' }, async ({ lab, page }) => {
+  // Capture the worker so that the test can terminate it without the page knowing.
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage;
     const workers: Worker[] = [];
@@ -93,7 +93,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   await page.keyboard.press('x');
   await expect(second.notice(/not done/)).toBeVisible();
   expect((await second.digest()).digest).toBe(before.digest);
-  // Looking back is looking.
+  // A read-only tab can still step back.
   await second.button('One step back').click();
   await expect.poll(async () => (await second.digest()).event).toBe(before.event - 1);
   const drawer = await second.openDrawer('Clients');
@@ -104,7 +104,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
   expect(errors).toEqual([]);
 });
 
-test('without IndexedDB the run is in memory, and a notice says so plainly', async ({ lab, page }) => {
+test('without IndexedDB the run is held in memory, and a notice says so', async ({ lab, page }) => {
   await page.route('**/assets/main-*.js', async (route) => {
     const response = await route.fetch();
     await route.fulfill({
@@ -124,7 +124,7 @@ test('without IndexedDB the run is in memory, and a notice says so plainly', asy
   await lab.until('leader');
 });
 
-test('after the first act the browser is asked to keep the run; where Safari refuses, a file is offered', async ({ lab, page }) => {
+test('the first action requests persistent storage, and a file is offered if Safari denies it', async ({ lab, page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
     navigator.storage.persist = () => {

@@ -1,13 +1,13 @@
-// The whole main story without a pointer: by keys alone, focus visible, sentences spoken.
+// Keyboard-only use, focus visibility and screen reader announcements.
 import { KEY_NAMES } from '../src/ui/state/keys.ts';
 import type { Locator } from '@playwright/test';
 import { CALM, expect, test } from './lab.ts';
 
-test('by keys alone: command, crash, election, a message dropped, back in time, fork, undo', async ({ lab, page }) => {
+test('by keyboard: send a command, drop a message, crash the leader, step back, fork and undo', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const { keyboard } = page;
 
-  await test.step('N: a command', async () => {
+  await test.step('N sends a command', async () => {
     await keyboard.press('n');
     await expect(page.getByRole('textbox', { name: 'Key' })).toBeFocused();
     await keyboard.type('k');
@@ -21,7 +21,7 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
     await expect(lab.drawer('Clients')).toHaveCount(0);
   });
 
-  await test.step('. and D: the next message under way is selected and dropped', async () => {
+  await test.step('. selects the next in-flight message and D drops it', async () => {
     await expect.poll(async () => (await lab.frame()).flights.length).toBeGreaterThan(0);
     await keyboard.press('.');
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
@@ -30,7 +30,7 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
     await keyboard.press('Escape');
   });
 
-  await test.step('C: on to a chosen slot', async () => {
+  await test.step('C runs until a slot is chosen', async () => {
     const { log } = await lab.frame();
     await keyboard.press('c');
     await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(0);
@@ -38,7 +38,7 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
     expect((await lab.frame()).log.last).toBeGreaterThanOrEqual(log.last);
   });
 
-  await test.step('X and H: the leader crashes, another is elected', async () => {
+  await test.step('X crashes the leader and H runs to the next election', async () => {
     await keyboard.press('x');
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
     await expect(async () => {
@@ -49,7 +49,7 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
     await expect(page.getByRole('log', { name: 'What was said last' })).toContainText((await lab.frame()).sentence);
   });
 
-  await test.step('1 and R: the crashed one is selected and restarted', async () => {
+  await test.step('1 selects the crashed node and R restarts it', async () => {
     await keyboard.press('1');
     await expect(lab.card(1)).toHaveAttribute('aria-pressed', 'true');
     await keyboard.press('r');
@@ -57,7 +57,7 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
     await keyboard.press('Escape');
   });
 
-  await test.step('arrows: back in time, an act there forks, Ctrl Z takes it back', async () => {
+  await test.step('arrows step back, an action there forks, and Ctrl+Z undoes it', async () => {
     const tip = await lab.digest();
     for (let n = 1; n <= 3; n++) {
       await keyboard.press('ArrowLeft');
@@ -81,9 +81,9 @@ test('by keys alone: command, crash, election, a message dropped, back in time, 
   });
 });
 
-test('F6 goes from part to part, Tab through everything, and the focus can be seen', async ({ lab, page }) => {
+test('F6 cycles through regions, Tab through controls, and focus is visible', async ({ lab, page }) => {
   await lab.openWorld(CALM);
-  for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // each is loaded by itself
+  for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // Each region loads separately.
   const parts = new Set<string>();
   for (let n = 0; n < 8; n++) {
     await page.keyboard.press('F6');
@@ -103,7 +103,7 @@ test('F6 goes from part to part, Tab through everything, and the focus can be se
   }
 });
 
-test('? lists every key, and a dialog keeps the keys to itself', async ({ lab, page }) => {
+test('? lists every shortcut, and an open dialog blocks global shortcuts', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keys' });
@@ -112,7 +112,7 @@ test('? lists every key, and a dialog keeps the keys to itself', async ({ lab, p
   const { event } = await lab.digest();
   await page.keyboard.press('x');
   expect((await lab.digest()).event).toBe(event);
-  await test.step('letters can be switched off, and stay so', async () => {
+  await test.step('letter shortcuts can be disabled, and stay disabled after a reload', async () => {
     await dialog.getByRole('switch', { name: 'Letter keys' }).press('Space');
     await page.keyboard.press('Escape');
     await expect(dialog).toHaveCount(0);
@@ -128,43 +128,36 @@ test('? lists every key, and a dialog keeps the keys to itself', async ({ lab, p
   });
 });
 
-test(
-  'whatever opens takes the focus and gives it back: dialogs to what opened them, drawers to the rail',
-  { tag: '@soak' },
-  async ({ lab, page }) => {
-    await lab.openWorld(CALM);
-    const dialog = page.getByRole('dialog');
-    const closes = async (from: Locator): Promise<void> => {
-      await expect(dialog).toBeVisible();
-      await expect(dialog.locator(':focus').or(dialog.and(page.locator(':focus')))).toHaveCount(1);
-      await page.keyboard.press('Escape');
-      await expect(dialog).toHaveCount(0);
-      await expect(from).toBeFocused();
-    };
-    const rail = page.getByRole('navigation', { name: 'Drawers' });
-    for (const key of ['?', 'g', 'Shift+S', 'a', 'b', 'Shift+Q', 'Shift+R'])
-      await test.step(key, async () => {
-        await rail.getByRole('button', { name: 'Lessons' }).focus();
-        await page.keyboard.press(key);
-        await closes(rail.getByRole('button', { name: 'Lessons' }));
-      });
+test('dialogs and drawers take focus and restore it when they close', { tag: '@soak' }, async ({ lab, page }) => {
+  await lab.openWorld(CALM);
+  const dialog = page.getByRole('dialog');
+  const closes = async (from: Locator): Promise<void> => {
+    await expect(dialog).toBeVisible();
+    await expect(dialog.locator(':focus').or(dialog.and(page.locator(':focus')))).toHaveCount(1);
     await page.keyboard.press('Escape');
+    await expect(dialog).toHaveCount(0);
+    await expect(from).toBeFocused();
+  };
+  const rail = page.getByRole('navigation', { name: 'Drawers' });
+  for (const key of ['?', 'g', 'Shift+S', 'a', 'b', 'Shift+Q', 'Shift+R'])
+    await test.step(key, async () => {
+      await rail.getByRole('button', { name: 'Lessons' }).focus();
+      await page.keyboard.press(key);
+      await closes(rail.getByRole('button', { name: 'Lessons' }));
+    });
+  await page.keyboard.press('Escape');
 
-    const help = rail.getByRole('button', { name: 'Help' });
-    await help.press('Enter');
-    await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
-    const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
-    await list.press('Enter');
-    await closes(list);
-    await page.keyboard.press('Escape');
-    await expect(help).toBeFocused();
-  },
-);
+  const help = rail.getByRole('button', { name: 'Help' });
+  await help.press('Enter');
+  await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
+  const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
+  await list.press('Enter');
+  await closes(list);
+  await page.keyboard.press('Escape');
+  await expect(help).toBeFocused();
+});
 
-test('a menu opens under its button by click or key, closes where it was opened, and under the pointer for what is there', async ({
-  lab,
-  page,
-}) => {
+test('menus open by click, key or right-click, and return focus to their button', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const menu = page.getByRole('menu');
   const button = page.getByRole('button', { name: /^World: / });
@@ -183,7 +176,7 @@ test('a menu opens under its button by click or key, closes where it was opened,
   await expect.poll(async () => (await lab.node(2)).status).toBe('crashed');
 });
 
-test('in the log grid arrows move about, and Enter selects', async ({ lab, page }) => {
+test('in the log grid, arrows move focus and Enter selects', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.locator('.log-grid [tabindex="0"]').focus();
   await page.keyboard.press('ArrowDown');
@@ -195,7 +188,7 @@ test('in the log grid arrows move about, and Enter selects', async ({ lab, page 
 
 test('Esc cancels a drawer or a dialog that is still being loaded, and the next key works', async ({ lab, page }) => {
   await lab.openWorld(CALM);
-  // Scripts never arrive from now on.
+  // Block all further script loads.
   await page.route('**/*.js', () => undefined);
   for (const key of ['n', 'Shift+Q']) {
     const { event } = await lab.digest();

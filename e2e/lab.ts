@@ -1,5 +1,5 @@
-// What the journeys share: a page that is ready when the cluster is, its state as values (window.synod), and a watch for errors that nobody
-// else would see. Journeys act as a person does, and wait for states, never for time.
+// Shared fixture and page object for the end-to-end tests. Tests act like a user, read state through `window.synod`, and wait for
+// conditions, never for a fixed time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { withEngine } from '../src/core/scenario/engine-line.ts';
 import type { SynodConsole } from '../src/app/console.ts';
@@ -7,7 +7,7 @@ import type { Frame, NodeFrame } from '../src/core/view/frame.ts';
 import type { RunFrame, ToWorker } from '../src/runtime/host/protocol.ts';
 import { addJitter, JITTER_MILLIS } from './jitter.ts';
 
-/** Kept to by every journey: what the page throws or logs as an error fails it. */
+/** Playwright's `test` with a `lab` fixture. Any uncaught error or console error fails the test. */
 export const test = base.extend<{ lab: Lab }>({
   lab: async ({ page }, use) => {
     const errors = watchErrors(page);
@@ -28,11 +28,11 @@ export function watchErrors(page: Page): string[] {
   return errors;
 }
 
-/** Text anywhere on the page, except in the live region: that repeats it for screen readers a moment later. */
+/** Finds text anywhere except in the live region, which repeats it for screen readers. */
 export const textOn = (page: Page, ...text: Parameters<Page['getByText']>): Locator =>
   page.getByText(...text).and(page.locator(':not([data-testid=spoken], [data-testid=spoken] *)'));
 
-/** The page’s next request of that type reaches the engine with these fields changed: for what would otherwise depend on real time. */
+/** Overrides fields of the page's next worker request of the given type. Use it to remove a dependence on real time. */
 export const changeNextRequest = (page: Page, type: ToWorker['type'], change: Partial<ToWorker>): Promise<void> =>
   page.evaluate(
     ({ type, change }) => {
@@ -46,7 +46,7 @@ export const changeNextRequest = (page: Page, type: ToWorker['type'], change: Pa
     { type, change },
   );
 
-/** A calm cluster whose first leader is n1: for journeys that make their own trouble. */
+/** A healthy three-node cluster led by n1, for tests that inject their own faults. */
 export const CALM = `
 title A calm cluster
 cluster 3 seed=3 clients=2
@@ -68,7 +68,7 @@ export class Lab {
     await this.ready();
   }
 
-  /** Opens the default world before it has played. The moment is the same on every machine, and a paused page uses no CPU. */
+  /** Opens the default world without playing it. The state is the same on every machine, and a paused page uses no CPU. */
   async openPaused(): Promise<void> {
     await this.openWithoutPlaying();
     await this.pause();
@@ -93,7 +93,7 @@ export class Lab {
     await expect(this.play()).toBeEnabled();
   }
 
-  /** A world of the journey's own, standing still at the very moment at which its scenario ends. */
+  /** Loads a scenario into the open page, paused at the scenario's end. */
   async world(scenario: string): Promise<void> {
     await this.pause();
     await changeNextRequest(this.page, 'play', { type: 'pause' });
@@ -110,13 +110,13 @@ export class Lab {
     await expect.poll(async () => (await this.run()).title).toBe(title);
   }
 
-  /** Stands still, and the page shows where. */
+  /** Waits until playback is paused and the page shows the current event. */
   async still(): Promise<void> {
     await expect(this.play()).toHaveAttribute('aria-label', 'Play');
     await this.settled();
   }
 
-  /** The page shows the moment at which the engine stands. */
+  /** Waits until the displayed frame matches the engine's current event. */
   async settled(): Promise<void> {
     await expect.poll(() => this.page.evaluate(async () => (await window.synod.digest()).event === window.synod.frame()?.event)).toBe(true);
   }
@@ -126,7 +126,7 @@ export class Lab {
     await this.still();
   }
 
-  /** Does something that opens a run and plays it, and waits until it has been told to play: before that, it shows other moments. */
+  /** Runs an action that opens and plays a run, then waits for the play request. Until then, the page may show other events. */
   async played(act: () => Promise<void>): Promise<void> {
     const original = await this.page.evaluateHandle(() => Reflect.get(Worker.prototype, 'postMessage'));
     await changeNextRequest(this.page, 'play', {});
@@ -134,7 +134,7 @@ export class Lab {
     await this.page.waitForFunction((post) => Reflect.get(Worker.prototype, 'postMessage') === post, original);
   }
 
-  /** On at once until the condition holds; then it stands still. */
+  /** Runs at full speed until the condition holds, then pauses. */
   async until(condition: string): Promise<void> {
     const reply = await this.page.evaluate((c) => window.synod.runUntil(c), condition);
     expect(reply.reached, condition).toBe(true);
@@ -157,14 +157,14 @@ export class Lab {
     return this.page.evaluate(() => window.synod.digest());
   }
 
-  /** Sentences of all events so far, oldest first. */
+  /** Descriptions of all events so far, oldest first. */
   async sentences(): Promise<string[]> {
     const { event } = await this.digest();
     const events = await this.page.evaluate((count) => window.synod.events(0, count), event);
     return events.map((e) => e.text);
   }
 
-  // What is on the page -------------------------------------------------------------------------------------------------
+  // Locators
 
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name, exact: true });
@@ -174,7 +174,7 @@ export class Lab {
     return this.page.locator('.transport-play');
   }
 
-  /** What the stage's head says of who leads. */
+  /** The leader status in the stage header. */
   head(): Locator {
     return this.page.locator('.stage .kit-panel-note');
   }
@@ -183,7 +183,7 @@ export class Lab {
     return this.page.locator(`[data-card="${node}"]`);
   }
 
-  /** A cell of the log grid; `node` 0: the row In fact. */
+  /** A cell of the log grid. Node 0 selects the "In fact" row. */
   cell(node: number, slot: number): Locator {
     return this.page.locator(`.log-cell[data-row="${node === 0 ? 1 : node + 1}"][data-slot="${slot}"]`);
   }

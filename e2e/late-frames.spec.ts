@@ -1,10 +1,10 @@
-// A page that gets no animation frames: a hidden tab, or a very busy machine. What an act did must be known without them.
+// A hidden tab or a busy machine may get no animation frames. The result of an action must be available without them.
 import type { Page } from '@playwright/test';
 import { expect, test } from './lab.ts';
 
 const started = (page: Page) => expect.poll(() => page.evaluate(() => window.synod?.ready())).toBe(true);
 
-test('without animation frames, each act is shown when it is done, and a pause outlasts a reload', async ({ lab, page }) => {
+test('without animation frames, each action is reflected on completion, and a pause survives a reload', async ({ lab, page }) => {
   await page.addInitScript(() => (window.requestAnimationFrame = () => 0));
   await page.goto('');
   await started(page);
@@ -25,7 +25,7 @@ test('without animation frames, each act is shown when it is done, and a pause o
   expect(await lab.digest()).toEqual(left);
 });
 
-test('a run that its address opened paused is paused after a reload at its end', async ({ lab, page }) => {
+test('a run opened paused by its URL stays paused after a reload at its tip', async ({ lab, page }) => {
   await lab.open('#event=0');
   await page.evaluate(() => window.synod.runUntil('acknowledged 20'));
   await expect(page).toHaveURL(/&now/);

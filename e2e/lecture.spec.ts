@@ -1,5 +1,4 @@
-// A lecture, from the desk to the last row: a professor prepares cues with questions, gives the lecture with two windows and a presentation remote, acts
-// in it, and loses one window after the other; then takes slides and a film home.
+// Lecture mode: preparing cues, presenting in two windows with a remote, recovering from closed windows, and exporting slides and video.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
@@ -7,7 +6,7 @@ import { settle } from '../tools/pictures/settle.ts';
 import { CUES, prepare, WORLD } from './cues.ts';
 import { expect, test, watchErrors } from './lab.ts';
 
-/** Texts in smaller letters than 24 px, and those that stick out of the window. */
+/** Finds text that is smaller than 24 px or extends outside the window. */
 const unreadable = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const found = new Set<string>();
@@ -33,7 +32,7 @@ const unreadable = (page: Page): Promise<string[]> =>
 const eventOf = (page: Page): Promise<number> => page.evaluate(() => window.synod.frame()!.event);
 
 test(
-  'a lecture with two windows: cues, questions, a remote, an act, and either window closed',
+  'a lecture with two windows: cues, questions, a remote, an action, and closing either window',
   { tag: '@soak' },
   async ({ lab, page, context }) => {
     await prepare(lab);
@@ -47,7 +46,7 @@ test(
     const desk: Locator = page.getByRole('region', { name: 'Lecture', exact: true });
     const asked = hall.getByRole('region', { name: 'Question' });
 
-    await test.step('the class sees the cluster, a sentence and the question, and nothing of what comes', async () => {
+    await test.step('the audience sees the cluster, caption and question, but no notes or later cues', async () => {
       await expect(hall.locator('.hall-sentence')).toHaveText(CUES[0].title);
       await expect(asked).toContainText(CUES[0].ask!);
       await expect.poll(() => eventOf(hall)).toBe(first);
@@ -73,7 +72,7 @@ test(
       await expect(hall.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
     });
 
-    await test.step('Page Up takes it back exactly, press by press', async () => {
+    await test.step('Page Up reverses each step', async () => {
       await page.keyboard.press('PageUp');
       await expect(asked.locator('[data-verdict="right"]')).toBeVisible();
       await expect.poll(async () => (await lab.digest()).event).toBe(first);
@@ -82,7 +81,7 @@ test(
       await expect(asked).toContainText(CUES[0].ask!);
     });
 
-    await test.step('playing stands still at the next cue', async () => {
+    await test.step('playback pauses at the next cue', async () => {
       await page.evaluate(() => window.synod.speed(1));
       await page.locator('body').press('Space');
       await expect.poll(() => eventOf(hall)).toBe(second);
@@ -90,7 +89,7 @@ test(
       await lab.still();
     });
 
-    await test.step('an act in the past leaves the planned cues where they are', async () => {
+    await test.step('an action in the past does not change the planned cues', async () => {
       await page.keyboard.press('2');
       await page.keyboard.press('i');
       await expect.poll(async () => (await lab.run()).branches.length).toBe(2);
@@ -100,8 +99,8 @@ test(
       await expect.poll(() => eventOf(hall)).toBe(third);
     });
 
-    await test.step('the lecturer’s page is loaded again: the lecture goes on in both windows', async () => {
-      await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // the address follows what is shown a moment later
+    await test.step("the lecture continues in both windows after the presenter's page reloads", async () => {
+      await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // The URL updates shortly after the view.
       await page.reload();
       await page.waitForFunction(() => window.synod?.ready());
       await expect(desk).toContainText('The projector’s window is open.');
@@ -112,19 +111,19 @@ test(
       await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
     });
 
-    await test.step('the projector’s window is closed, and opened again', async () => {
+    await test.step('the presenter view reports that the audience window was closed', async () => {
       await hall.close();
       await expect(desk).toContainText('The projector’s window is closed.');
       await expect(desk).toContainText(CUES[2].notes);
     });
 
-    await test.step('the lecturer’s window is closed: the other goes on with the run alone', async () => {
+    await test.step("the audience window takes over the run when the presenter's window closes", async () => {
       const again = page.waitForEvent('popup');
       await desk.getByRole('button', { name: 'Open it' }).click();
       const alone = await again;
       const later = watchErrors(alone);
       await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
-      await context.newPage(); // a browser without windows would end
+      await context.newPage(); // The browser would exit without any window.
       await page.close();
       await expect(alone.getByRole('group', { name: 'Lecture' })).toBeVisible();
       await alone.waitForFunction(() => window.synod.ready());
@@ -140,10 +139,10 @@ test(
   },
 );
 
-test('one screen; pointing moves nothing; one press takes back one step of any kind', async ({ lab, page }) => {
+test('single-screen mode, stable layout on hover, and reversing each kind of step', async ({ lab, page }) => {
   await lab.openWorld(WORLD);
 
-  await test.step('a message that is pointed at dims the rest, and nothing moves, whichever panels are open', async () => {
+  await test.step('hovering over a message dims the rest without moving anything, whichever panels are open', async () => {
     await lab.until('in flight 2 Accept');
     const places = (): Promise<unknown[]> =>
       page.evaluate(() =>
@@ -156,8 +155,8 @@ test('one screen; pointing moves nothing; one press takes back one step of any k
     for (const panels of [[], ['Close Log'], ['Close Events']]) {
       for (const name of panels) await lab.button(name).click();
       await expect(dimmed).toHaveCount(0);
-      await settle(page); // the stage takes the room of a closed panel some frames later
-      // The label of what is pointed at may come; all that was there stays where it was.
+      await settle(page); // The stage expands into a closed panel's space a few frames later.
+      // The hovered message may gain a label, but existing elements must not move.
       const same = expect.arrayContaining(await places());
       await page.locator('.stage-flight[data-kind="question"] .stage-flight-hit').last().hover();
       await expect(dimmed).toBeVisible();
@@ -169,7 +168,7 @@ test('one screen; pointing moves nothing; one press takes back one step of any k
       expect(await places()).toEqual(same);
       await page.keyboard.press('Escape');
     }
-    // What flies past under a pointer that rests is not pointed at.
+    // A message that passes under a stationary pointer does not count as hovered.
     const messages = page.locator('.stage-flight-hit');
     for (const [place, points] of [0, 1].entries()) {
       await messages.nth(place).dispatchEvent('pointerover', { clientX: 7, clientY: 7 });
@@ -177,7 +176,7 @@ test('one screen; pointing moves nothing; one press takes back one step of any k
     }
   });
 
-  await test.step('steps of every kind are taken back one by one', async () => {
+  await test.step('steps of every kind are reversed one at a time', async () => {
     const at = [(await lab.digest()).event];
     for (const key of ['m', 'c', 'ArrowRight', 'p']) {
       await page.locator('body').press(key);
@@ -193,7 +192,7 @@ test('one screen; pointing moves nothing; one press takes back one step of any k
     await expect.poll(async () => (await lab.digest()).event).toBe(at[0]! - 1);
   });
 
-  await test.step('where the browser blocks the window, this one is used; a world opens standing still', async () => {
+  await test.step('if the popup is blocked, the current window is used, and a world opens paused', async () => {
     await page.evaluate(() => {
       window.open = () => null;
     });
@@ -217,7 +216,7 @@ test('one screen; pointing moves nothing; one press takes back one step of any k
   });
 });
 
-test('a lesson is given as a lecture, though it has several runs', { tag: '@soak' }, async ({ lab, page }) => {
+test('a lesson with several runs can be presented as a lecture', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open('#lesson=majority');
   await page.getByRole('region', { name: 'One of three is down' }).waitFor();
   const desk = page.getByRole('region', { name: 'Lecture', exact: true });
@@ -230,7 +229,7 @@ test('a lesson is given as a lecture, though it has several runs', { tag: '@soak
     await expect(sentence).toHaveText('One of three is down');
   };
   await present();
-  // The later runs still follow after the page is loaded again.
+  // The later runs still follow after a reload.
   await lab.settled();
   await page.reload();
   await lab.ready();
@@ -250,7 +249,7 @@ test('a lesson is given as a lecture, though it has several runs', { tag: '@soak
   }
   await expect(sentence).toHaveText('Only one side can decide');
 
-  await test.step('Page Up leads back into the runs before, with their answers shown', async () => {
+  await test.step('Page Up returns to earlier runs, with their answers shown', async () => {
     await desk.getByRole('button', { name: 'Use this window' }).click();
     for (const title of ['Two sides, two prices', 'One alone decides nothing']) {
       await page.keyboard.press('PageUp');
@@ -261,7 +260,7 @@ test('a lesson is given as a lecture, though it has several runs', { tag: '@soak
     }
   });
 
-  await test.step('on the way to the next run the class reads nothing of it before its cue', async () => {
+  await test.step('the audience sees nothing of the next run before its cue', async () => {
     const read = await page.locator('.hall-sentence').evaluateHandle((element) => {
       const texts = new Set<string>();
       new MutationObserver(() => texts.add(element.textContent)).observe(element, { subtree: true, childList: true, characterData: true });
@@ -274,7 +273,7 @@ test('a lesson is given as a lecture, though it has several runs', { tag: '@soak
   });
 });
 
-test('slides and a film come from the cues, with their questions', { tag: '@soak' }, async ({ lab, page }) => {
+test('slides and video are exported from the cues, including their questions', { tag: '@soak' }, async ({ lab, page }) => {
   await prepare(lab);
   const exported = async (): Promise<{ readonly name: string; readonly bytes: Buffer }> => {
     const downloading = page.waitForEvent('download');

@@ -1,4 +1,4 @@
-// How the journeys take a lesson, stop by stop, as a student does.
+// End-to-end helpers that work through a lesson as a student would.
 import { plainText, shownOrder, type Lesson } from '../src/features/lessons/model/index.ts';
 import { expect, type Lab } from './lab.ts';
 import type { Locator } from '@playwright/test';
@@ -10,17 +10,17 @@ export async function begin(lab: Lab, lesson: Lesson): Promise<Locator> {
   return arrived(lab, lesson);
 }
 
-/** The lesson is open at its first stop. */
+/** Waits for the lesson's first stop and returns the player. */
 export async function arrived(lab: Lab, lesson: Lesson): Promise<Locator> {
   const player = lab.page.locator('[data-part="lesson"]');
   await expect(player.getByRole('heading', { name: plainText(lesson.stops[0]!.title) })).toBeVisible();
   return player;
 }
 
-/** The place in which the option is shown. */
+/** Display position of an option after shuffling. */
 export const placeOf = (lesson: Lesson, stop: number, option: number): number => shownOrder(lesson, stop).indexOf(option);
 
-/** Answers at the stop, sees the reply, and goes on to the next, or to the end. */
+/** Answers the stop's question, checks the feedback, and advances to the next stop or the end. */
 export async function pass(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
   const stop = lesson.stops[i]!;
   await expect(player.getByRole('heading', { name: plainText(stop.title) })).toBeVisible();
@@ -29,19 +29,19 @@ export async function pass(player: Locator, lesson: Lesson, i: number, right: bo
   if (question === null) return;
   const chosen = question.options.findIndex((o) => o.right === right);
   const option = question.options[chosen]!;
-  // What is to be done next is in sight, without scrolling: the question, its reply, the end.
+  // The options and the feedback must be visible without scrolling.
   for (const o of await player.locator('.lesson-option').all()) await expect(o).toBeInViewport({ ratio: 0.99 });
   const place = placeOf(lesson, i, chosen);
   await expect(player.locator('.lesson-option').nth(place)).toBeEnabled();
   await player.page().keyboard.press(String(place + 1));
-  // As it happens: the cluster shows it first.
+  // For an `as-it-happens` question, playback comes before the feedback.
   const skip = player.getByRole('button', { name: 'Skip ahead' });
   const reply = player.locator('.lesson-reply').filter({ hasText: plainText(option.reply).slice(0, 60) });
   await expect(skip.or(reply).first()).toBeVisible();
   if (await skip.isVisible()) await skip.click({ timeout: 2_000 }).catch(() => undefined);
   await expect(reply).toBeVisible();
   await expect(reply).toHaveAttribute('data-right', String(right));
-  // After a wrong answer the right one is told, with its reason.
+  // After a wrong answer, the feedback includes the correct one.
   const answer = question.options.find((o) => o.right)!;
   if (!right) await expect(reply.locator('.lesson-right')).toContainText(plainText(answer.text));
   await expect(reply).toBeInViewport({ ratio: 0.99 });

@@ -1,5 +1,5 @@
-// The first three lessons as a beginner takes them, and "The leader dies" with the student straying on the way. And
-// "The phantom write", whose first run is broken on purpose and stopped by a check, and whose second is not.
+// Works through the first three lessons, "The leader dies" with detours, and "The phantom write", whose first run deliberately violates an
+// invariant.
 import { courseLesson, LESSONS, plainText, type Lesson, type Question } from '../src/features/lessons/model/index.ts';
 import { runTo } from '../src/features/lessons/model/testing.ts';
 import { changeNextRequest, expect, test, textOn, type Lab } from './lab.ts';
@@ -10,20 +10,19 @@ const lesson = courseLesson('leader-dies');
 
 const phantom = courseLesson('phantom');
 
-/** Waits for moments, which pass: `candidacy`, `election`. */
+/** This lesson waits for transient conditions: `candidacy` and `election`. */
 const stability = courseLesson('stability');
 
-/** Where somebody begins who knows nothing yet. */
 const FIRST_THREE = LESSONS.slice(0, 3);
 
-test('a beginner does the first three lessons, and is asked again what was missed', { tag: '@soak' }, async ({ lab, page }) => {
+test('a beginner takes the first three lessons and is asked missed questions again', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open();
   await page.getByRole('group', { name: 'Where to start' }).getByRole('button', { name: 'Start here' }).click();
   const player = page.locator('[data-part="lesson"]');
   const missed = FIRST_THREE[0]!.recall![0]!;
   for (const [n, lesson] of FIRST_THREE.entries())
     await test.step(lesson.title, async () => {
-      // The second one wrong, to see what is told then.
+      // Answer the second lesson incorrectly to check the feedback.
       const right = n !== 1;
       for (const i of lesson.stops.keys()) await pass(player, lesson, i, right);
       const asked = lesson.stops.filter((s) => s.question !== null).length;
@@ -38,7 +37,7 @@ test('a beginner does the first three lessons, and is asked again what was misse
   expect((await lab.frame()).violation).toBeNull();
 });
 
-/** Answers these questions about earlier lessons, which come in this order; the first by its key. */
+/** Answers the expected review questions in order, the first one by keyboard. */
 async function recall(player: Locator, ...expected: readonly (readonly [Question, boolean])[]): Promise<void> {
   const group = player.getByRole('group', { name: 'From earlier lessons' });
   for (const [n, [question, right]] of expected.entries()) {
@@ -52,17 +51,14 @@ async function recall(player: Locator, ...expected: readonly (readonly [Question
   }
 }
 
-/** Answers, and has the way to the next stop played so slowly that the run is still on it, however busy the machine is. */
+/** Answers and slows playback so much that the next stop is not reached, however busy the machine is. */
 async function setOut(option: Locator): Promise<void> {
   await changeNextRequest(option.page(), 'run-until', { speed: 0.0001 });
   await option.click();
   await expect.poll(() => option.page().evaluate(() => window.synod.playing())).toBe(true);
 }
 
-test('on a phone the way to the question is in sight, the log is a tap away above it, and the cluster has the room while it moves', async ({
-  lab,
-  page,
-}) => {
+test('on a phone, the question is visible, the log is one tap away, and the stage expands during playback', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const player = await begin(lab, lesson);
   await player.getByRole('button', { name: 'Predict' }).click();
@@ -88,7 +84,7 @@ test('on a phone the way to the question is in sight, the log is a tap away abov
   await expect(player.locator('.lesson-reply')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a student who acts at a stop has a run of their own, and comes back to the lesson’s', { tag: '@smoke' }, async ({ lab, page }) => {
+test("acting at a stop leaves the lesson's run, and the student can return to it", { tag: '@smoke' }, async ({ lab, page }) => {
   const player = await begin(lab, lesson);
   await expect(player).toContainText('Predict first');
   const { event, digest } = await lab.digest();
@@ -101,14 +97,14 @@ test('a student who acts at a stop has a run of their own, and comes back to the
   await expect(lab.card(1)).toHaveAttribute('data-status', 'up');
 });
 
-/** The lesson is at the stop, and its run at the very event at which the lesson’s own text ends there. */
+/** Asserts that the lesson is at the stop and the run is at the event where that stop's scenario ends. */
 async function isAt(lab: Lab, player: Locator, of: Lesson, stop: number): Promise<void> {
   await expect(player.getByRole('heading', { name: plainText(of.stops[stop]!.title) })).toBeVisible();
   await expect.poll(async () => (await lab.digest()).event).toBe(runTo(of, stop).world.events);
   await expect(player.getByRole('button', { name: 'Back to the stop' })).toHaveCount(0);
 }
 
-/** As somebody who has stayed for a moment: the address names what is shown, and is gone to. */
+/** Waits for the URL to include the current event, then reloads. */
 async function reload(lab: Lab): Promise<void> {
   const { event } = await lab.digest();
   await expect(lab.page).toHaveURL(new RegExp(`event=${event}\\b`));
@@ -116,7 +112,7 @@ async function reload(lab: Lab): Promise<void> {
   await lab.ready();
 }
 
-test('a lesson left at a stop, or on the way, is gone on with after the page is loaded again', { tag: '@soak' }, async ({ lab, page }) => {
+test('a lesson resumes after a reload, whether at a stop or between stops', { tag: '@soak' }, async ({ lab, page }) => {
   const player = await begin(lab, lesson);
   await player.locator('.lesson-option').first().click();
   await isAt(lab, player, lesson, 1);
@@ -132,11 +128,11 @@ test('a lesson left at a stop, or on the way, is gone on with after the page is 
   await expect(drawer).toContainText(`stop 3 of ${lesson.stops.length}`);
 });
 
-test('a stop is found though its moment has passed: skipped just then, or gone on with later', async ({ lab, page }) => {
+test('a stop is found even after its transient condition has passed', async ({ lab, page }) => {
   const player = await begin(lab, stability);
   const onTheWay = (): Promise<void> => setOut(player.locator('.lesson-option').first());
   await onTheWay();
-  // The engine has come to the moment, and the page does not know it yet.
+  // The engine has reached the condition, but the page does not know yet.
   await page.evaluate((until) => {
     void window.synod.runUntil(until);
     [...document.querySelectorAll<HTMLElement>('.lesson-foot button')].find((b) => b.innerText === 'Skip ahead')!.click();
@@ -151,45 +147,41 @@ test('a stop is found though its moment has passed: skipped just then, or gone o
   await isAt(lab, player, stability, 2);
 });
 
-test(
-  'a lesson whose run a check stops shows what it found, goes on past it, and tells the story anew by the rules',
-  { tag: '@soak' },
-  async ({ lab, page }) => {
-    const player = await begin(lab, phantom);
-    const bands = page.getByRole('region', { name: 'State of the run' });
-    await expect(bands).toContainText('Broken on purpose: this is not Paxos.');
-    await pass(player, phantom, 0, true);
-    const found = player.getByRole('region', { name: 'I9 does not hold' });
-    await expect(found).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
-    await expect(bands).toContainText('That is what the lesson is here to show.');
-    await expect(lab.button('Go on anyway')).toHaveCount(0);
-    await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
-    const stopped = await lab.digest();
+test('a lesson shows a violation, continues past it, and then replays with all rules on', { tag: '@soak' }, async ({ lab, page }) => {
+  const player = await begin(lab, phantom);
+  const bands = page.getByRole('region', { name: 'State of the run' });
+  await expect(bands).toContainText('Broken on purpose: this is not Paxos.');
+  await pass(player, phantom, 0, true);
+  const found = player.getByRole('region', { name: 'I9 does not hold' });
+  await expect(found).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
+  await expect(bands).toContainText('That is what the lesson is here to show.');
+  await expect(lab.button('Go on anyway')).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
+  const stopped = await lab.digest();
 
-    // The violation is shown again after returning to the stop, and after a reload.
-    await page.keyboard.press('ArrowLeft');
-    await expect(found).toHaveCount(0);
-    await player.getByRole('button', { name: 'Back to the stop' }).click();
-    await expect(found).toBeVisible();
-    await reload(lab);
-    await expect(found).toBeVisible();
-    expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
+  // The violation is shown again after returning to the stop, and after a reload.
+  await page.keyboard.press('ArrowLeft');
+  await expect(found).toHaveCount(0);
+  await player.getByRole('button', { name: 'Back to the stop' }).click();
+  await expect(found).toBeVisible();
+  await reload(lab);
+  await expect(found).toBeVisible();
+  expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
 
-    // Past it; what the lesson did is undone, and the lesson comes back to its stop.
-    await pass(player, phantom, 1, true);
-    await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
-    await expect(bands).toContainText('I9 did not hold');
-    const told = await lab.digest();
-    await page.keyboard.press('Control+z');
-    await expect(player).toContainText('This run is your own now.');
-    await player.getByRole('button', { name: 'Back to the stop' }).click();
-    await expect.poll(() => lab.digest()).toMatchObject({ event: told.event, digest: told.digest });
+  // Continue past the violation, undo the lesson's action, and return to the stop.
+  await pass(player, phantom, 1, true);
+  await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
+  await expect(bands).toContainText('I9 did not hold');
+  const told = await lab.digest();
+  await page.keyboard.press('Control+z');
+  await expect(player).toContainText('This run is your own now.');
+  await player.getByRole('button', { name: 'Back to the stop' }).click();
+  await expect.poll(() => lab.digest()).toMatchObject({ event: told.event, digest: told.digest });
 
-    for (const i of phantom.stops.keys()) {
-      if (i >= 2) await pass(player, phantom, i, true);
-      if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
-    }
-    await expect(bands).not.toContainText('Broken on purpose');
-    await expect(textOn(page, 'checks hold')).toBeVisible();
-  },
-);
+  for (const i of phantom.stops.keys()) {
+    if (i >= 2) await pass(player, phantom, i, true);
+    if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
+  }
+  await expect(bands).not.toContainText('Broken on purpose');
+  await expect(textOn(page, 'checks hold')).toBeVisible();
+});

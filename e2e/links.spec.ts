@@ -1,4 +1,4 @@
-// A link carries the whole run: opened by somebody else it is the same run at the same moment. And what comes by paste or drop.
+// A link contains the whole run and opens it at the same event. Also covers paste and drop.
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { CALM, expect, Lab, test, watchErrors } from './lab.ts';
@@ -7,23 +7,23 @@ const OTHER = CALM.replace('title A calm cluster', 'title Another cluster').repl
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-/** By the button; the address that is in the clipboard then. */
+/** Clicks the copy button and returns the URL from the clipboard. */
 async function copyLink(lab: Lab): Promise<string> {
   await lab.button('Copy a link to this run').click();
   await expect(lab.notice('The link is copied')).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** As Ctrl V does it, outside a text field. */
+/** Pastes with Ctrl+V outside any text field. */
 async function paste(page: Page, text: string): Promise<void> {
   await page.evaluate((t) => navigator.clipboard.writeText(t), text);
   await page.locator('body').press('ControlOrMeta+v');
 }
 
-/** The fragment of an address that carries so many zeros. */
+/** A URL fragment that decompresses to `bytes` zero bytes. */
 const bomb = (bytes: number): string => `#trace=${deflateRawSync(Buffer.alloc(bytes)).toString('base64url')}&event=1`;
 
-test('opened in another profile, a link gives the same run with its branches, at the same moment', async ({ lab, page, browser }) => {
+test('in another profile, a link opens the same run and branches at the same event', async ({ lab, page, browser }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
@@ -48,14 +48,14 @@ test('opened in another profile, a link gives the same run with its branches, at
   expect(await theirs.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
   await expect(theirs.notice(/not opened|in part/)).toHaveCount(0);
 
-  await test.step('the run is out of the address, so that a reload resumes', async () => {
+  await test.step('the trace is removed from the URL, so that a reload resumes the run', async () => {
     await expect.poll(() => new URL(theirs.page.url()).hash).toBe(`#world=a-calm-cluster&event=${shown.event}`);
     await theirs.page.reload();
     await theirs.ready();
     expect(await theirs.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
   });
 
-  await test.step('its end and its other branch are those of the first profile', async () => {
+  await test.step('the tip and the other branch match the original', async () => {
     await theirs.page.keyboard.press('End');
     await expect.poll(async () => (await theirs.digest()).digest).toBe(there.digest);
     await theirs.page
@@ -69,7 +69,7 @@ test('opened in another profile, a link gives the same run with its branches, at
   await profile.close();
 });
 
-test('a link opened in an open page gets a run of its own, by the address and by paste; the one before is kept', async ({ lab, page }) => {
+test('a link opened by URL or paste creates a new run and keeps the previous one', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const first = await lab.digest();
   const address = await copyLink(lab);
@@ -91,7 +91,7 @@ test('a link opened in an open page gets a run of its own, by the address and by
     });
 });
 
-test('a bomb, a link cut short, and other pastes are refused with a sentence, and the run stays', async ({ lab, page }) => {
+test('a decompression bomb, a truncated link and other bad pastes are rejected, and the run is unchanged', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const before = await lab.digest();
   const address = await copyLink(lab);
@@ -119,7 +119,7 @@ test('a bomb, a link cut short, and other pastes are refused with a sentence, an
     .notice('Nothing was opened')
     .getByRole('button', { name: /^Dismiss/ })
     .click();
-  await test.step('the log of another program is drawn, beside the run', async () => {
+  await test.step("another program's log is drawn in a dialog", async () => {
     await paste(page, 'p1 asks\np1 {"p1":1}\na1 promises\na1 {"a1":1,"p1":1}\n');
     const drawn = page.getByRole('dialog', { name: 'The pasted text' });
     await expect(drawn.getByRole('img')).toContainText('a1 promises');
@@ -131,7 +131,7 @@ test('a bomb, a link cut short, and other pastes are refused with a sentence, an
   await expect(lab.notice('Nothing was opened')).toHaveCount(0);
 });
 
-test('a run too large for a link: the page says how large, and offers the file', async ({ lab, page }) => {
+test('a run too large for a link shows its size and offers a file instead', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.evaluate(async () => {
     for (let i = 0; i < 12; i++) {
@@ -154,7 +154,7 @@ test('a browser without ClipboardItem copies the link as text', async ({ lab, pa
   expect(await copyLink(lab)).toMatch(/#trace=[\w-]+&event=\d+$/);
 });
 
-test('without a clipboard the link stands in a field, selected', async ({ lab, page }) => {
+test('without clipboard access, the link is shown selected in a field', async ({ lab, page }) => {
   await page.addInitScript(() => {
     navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
   });
@@ -169,7 +169,7 @@ test('without a clipboard the link stands in a field, selected', async ({ lab, p
     .toBe(true);
 });
 
-test('folders, several files and what is no text are refused when they are dropped', async ({ lab, page }) => {
+test('dropping a folder, several files or a binary file is rejected', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const drop = (files: readonly (readonly [string, readonly number[]])[]): Promise<void> =>
     page.evaluate((given) => {

@@ -1,4 +1,4 @@
-// Measure, by keyboard: a question with one press, values of one's own, stopped; a point opened as a run. The page's figures are those of Node.
+// The Measure dialog, by keyboard: preset and custom sweeps, stopping, and opening a data point as a run.
 import type { Locator } from '@playwright/test';
 import { drain } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
@@ -17,7 +17,7 @@ async function openMeasure(lab: Lab): Promise<Locator> {
   return dialog;
 }
 
-test('a sweep of one’s own by keyboard gives the figures that Node gives; a row opens its world', async ({ lab, page }) => {
+test('a custom sweep gives the same figures as Node, and a row opens its world', async ({ lab, page }) => {
   const dialog = await openMeasure(lab);
   const hands = new Hands(lab);
   const base = (await lab.frame()).config;
@@ -51,7 +51,7 @@ async function saved(dialog: Locator): Promise<string> {
 }
 
 test(
-  'a question with one press; stopped, its values stay; asked again, they stand beside the next',
+  'a preset sweep starts with one key, keeps its values when stopped, and the previous sweep is shown for comparison',
   { tag: '@soak' },
   async ({ lab, page }) => {
     const dialog = await openMeasure(lab);
@@ -59,7 +59,7 @@ test(
     await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('120000');
-    // The unsafe policies answer so much that two minutes of them take a while.
+    // The unsafe policies commit so many commands that simulating two minutes is slow.
     await hands.press(dialog.getByRole('button', { name: /^Group commit/ }));
     await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
     await hands.press(dialog.getByRole('button', { name: 'Stop' }));
@@ -78,7 +78,7 @@ test(
   },
 );
 
-test('the run over time: the arrows go bin by bin to moments of the run, and a table says the same', async ({ lab }) => {
+test('arrow keys move through the time charts bin by bin, and the data is available as a table', async ({ lab }) => {
   await lab.openWorld(CALM);
   await lab.until('acknowledged 40');
   const hands = new Hands(lab);

@@ -1,5 +1,4 @@
-// Members change through the log, by keyboard: a learner joins and is taught, the leader is removed, by either policy. Seen on the stage, in the
-// log, in the list of events and in the numbers.
+// Membership changes by keyboard, under both policies: a learner joins and catches up, and the leader is removed.
 import { Hands } from './hands.ts';
 import { CALM, expect, test } from './lab.ts';
 
@@ -8,14 +7,14 @@ test('a learner joins, becomes a member through the α-window, and the leader is
   await lab.openWorld(CALM);
   const drawer = await hands.drawer(3, 'Cluster');
 
-  await test.step('a node is added: a learner, and no vote of it counts', async () => {
+  await test.step('an added node is a learner whose votes do not count', async () => {
     await hands.press(drawer.getByRole('button', { name: 'Add a node' }));
     await expect(lab.card(4)).toHaveAccessibleName(/learner, not a member yet/);
     await expect(drawer.getByText(/learner: has applied 0 of \d+ slots/)).toBeVisible();
     await expect(lab.card(4)).toHaveAccessibleName(/Waits until the leader is asked to make it a member/);
   });
 
-  await test.step('it is ticked, and governs α slots later; commands go on meanwhile', async () => {
+  await test.step('the node is selected, and the new configuration takes effect α slots later', async () => {
     await hands.press(drawer.getByRole('checkbox', { name: /^n4/ }), 'Space');
     await expect(drawer.getByText('The leader is asked for n1 n2 n3 n4, in place of n1 n2 n3.')).toBeVisible();
     await hands.press(drawer.getByRole('button', { name: 'Change members' }));
@@ -27,7 +26,7 @@ test('a learner joins, becomes a member through the α-window, and the leader is
     expect((await lab.frame()).members).toEqual([1, 2, 3, 4]);
   });
 
-  await test.step('the leader leaves: it takes no new commands, hands over, and another leads', async () => {
+  await test.step('the leader is removed, hands over, and another node leads', async () => {
     await hands.choose(drawer.getByRole('radiogroup', { name: 'How the change is made' }), 'Stop the world');
     await hands.press(drawer.getByRole('checkbox', { name: /^n1/ }), 'Space');
     await hands.press(drawer.getByRole('button', { name: 'Change members' }));

@@ -1,5 +1,4 @@
-// What a teacher writes about a run: title, notes, bookmarks; it is there after a reload, it is walked, it goes with the file, and a student who
-// opens the file somewhere else reads it.
+// A run's title, notes and bookmarks survive a reload and are saved with its file.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { CALM, expect, Lab, test, watchErrors } from './lab.ts';
@@ -16,7 +15,7 @@ async function bookmark(page: Page, title: string, text: string): Promise<void> 
 const card = (page: Page) => page.getByRole('region', { name: 'Bookmark', exact: true });
 const titles = async (lab: Lab): Promise<string[]> => (await lab.run()).bookmarks.map((b) => b.title);
 
-/** A run about which something is written, with two bookmarks; the second one is shown. */
+/** Creates a run with notes and two bookmarks, and leaves the playhead at the second. */
 async function prepare(lab: Lab): Promise<void> {
   const { page } = lab;
   await lab.world(CALM);
@@ -32,7 +31,7 @@ async function prepare(lab: Lab): Promise<void> {
   await expect.poll(() => titles(lab)).toEqual(['Two answers', 'Six <b>answers</b>']);
 }
 
-test('bookmarks are named, walked, edited, removed and put back, and are there after a reload', async ({ lab, page }) => {
+test('bookmarks can be named, navigated, edited, removed and restored, and survive a reload', async ({ lab, page }) => {
   await lab.openPaused();
   await prepare(lab);
   await expect(card(page)).toContainText('Six <b>answers</b>');
@@ -57,7 +56,7 @@ test('bookmarks are named, walked, edited, removed and put back, and are there a
   await expect(card(page)).toContainText('2 of 2');
 });
 
-test('what is written goes with the file, and is read where it is opened', async ({ lab, page, browser }) => {
+test('the author and bookmarks are saved in the file and appear when it is opened', async ({ lab, page, browser }) => {
   await lab.openPaused();
   await prepare(lab);
   const downloading = page.waitForEvent('download');

@@ -1,5 +1,5 @@
-// The page after its server is gone, silent, moved or renewed: loaded once, it opens again, with its run and everything that is loaded later.
-// The app itself goes through the first journeys; small pages with the same worker through the others.
+// Once loaded, the app must open again when its server is down, unresponsive, moved or updated. The first tests use the real app; the rest
+// use small pages with the same service worker.
 import { type Page } from '@playwright/test';
 import { CALM, expect, test as base, textOn } from './lab.ts';
 import { builtApp, Site, smallBuild, type Manner } from './site.ts';
@@ -14,7 +14,7 @@ const test = base.extend<{ site: Site }>({
 
 test.use({ serviceWorkers: 'allow' });
 
-test('loaded once, the page opens without its server: its run, a lesson, an export, a search', async ({ lab, page, site }) => {
+test('after one load, the run, lessons and export work without the server', async ({ lab, page, site }) => {
   site.files = await builtApp();
   await lab.open(site.address);
   await lab.world(CALM);
@@ -36,7 +36,7 @@ test('loaded once, the page opens without its server: its run, a lesson, an expo
   await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 1}`);
 });
 
-test('taken down, the page still opens with its run, says so, and shows what the server answers', async ({ lab, page, site }) => {
+test("if the site is taken down, the page opens with its run and offers the server's response", async ({ lab, page, site }) => {
   site.files = await builtApp();
   await lab.open(site.address);
   await lab.world(CALM);
@@ -49,13 +49,13 @@ test('taken down, the page still opens with its run, says so, and shows what the
   expect(await lab.digest()).toEqual(left);
   await expect(textOn(page, 'It answered 404.').first()).toBeVisible();
 
-  // A password that the server asks for could be given there too.
+  // This is also how a user would reach a server's password prompt.
   site.manner = (_request, response) => Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>The course is over.</p>'));
   await page.getByRole('button', { name: 'See its answer' }).click();
   await expect(textOn(page, 'The course is over.')).toBeVisible();
 });
 
-test('a site that moved is followed; what the old address keeps stays within reach', async ({ page, site }) => {
+test('redirects to a moved site are followed, and the cached copy stays reachable', async ({ page, site }) => {
   const elsewhere = await new Site(smallBuild('moved')).start();
   try {
     await open(page, site);
@@ -74,27 +74,23 @@ test('a site that moved is followed; what the old address keeps stays within rea
   }
 });
 
-test(
-  'a server that never answers, stops halfway, hangs up or is out of order: what is kept opens after seconds',
-  { tag: '@soak' },
-  async ({ page, site }) => {
+test('the cached page opens if the server hangs, stalls, disconnects or returns an error', { tag: '@soak' }, async ({ page, site }) => {
+  await open(page, site);
+  await kept(page);
+  const manners: Readonly<Record<string, Manner>> = {
+    'never answers': () => true,
+    'stops halfway': (_request, response) => response.writeHead(200, { 'content-length': '1000' }).write('<!doctype html>') || true,
+    'hangs up': (request) => Boolean(request.socket.destroy()),
+    'is out of order': (_request, response) => Boolean(response.writeHead(503).end('Back soon.')),
+  };
+  for (const [manner, act] of Object.entries(manners)) {
+    site.manner = act;
     await open(page, site);
-    await kept(page);
-    const manners: Readonly<Record<string, Manner>> = {
-      'never answers': () => true,
-      'stops halfway': (_request, response) => response.writeHead(200, { 'content-length': '1000' }).write('<!doctype html>') || true,
-      'hangs up': (request) => Boolean(request.socket.destroy()),
-      'is out of order': (_request, response) => Boolean(response.writeHead(503).end('Back soon.')),
-    };
-    for (const [manner, act] of Object.entries(manners)) {
-      site.manner = act;
-      await open(page, site);
-      expect(await page.evaluate(() => document.documentElement.dataset['refusal']), manner).toBeUndefined();
-    }
-  },
-);
+    expect(await page.evaluate(() => document.documentElement.dataset['refusal']), manner).toBeUndefined();
+  }
+});
 
-test('a slow server: the page does not wait for it, and has its new build the next time', { tag: '@soak' }, async ({ page, site }) => {
+test('with a slow server, the cached page opens and the new build is used next time', { tag: '@soak' }, async ({ page, site }) => {
   await open(page, site);
   await kept(page);
   site.files = smallBuild('2');
@@ -105,11 +101,7 @@ test('a slow server: the page does not wait for it, and has its new build the ne
   await expect(page.getByText('build 2')).toBeVisible();
 });
 
-test('a new build while the page is open: the open page has its files, the next one is the new one, without a network too', async ({
-  page,
-  site,
-  context,
-}) => {
+test('after a deploy, an open page keeps its files and the next load gets the new build, even offline', async ({ page, site, context }) => {
   await open(page, site);
   await kept(page);
   site.files = smallBuild('2');
@@ -125,7 +117,7 @@ test('a new build while the page is open: the open page has its files, the next 
   await expect(page.getByText('build 2')).toBeVisible();
   expect(await page.evaluate('late()')).toBe('late 2');
 
-  // The older build goes once no page is open.
+  // The old build is evicted once no page uses it.
   await other.close();
   // The browser may still count the closed page at the first visit.
   await expect(async () => {
@@ -136,7 +128,7 @@ test('a new build while the page is open: the open page has its files, the next 
   expect(await page.evaluate('late()')).toBe('late 2');
 });
 
-test('a page that the browser remembers from an older build is not taken for the new one', async ({ page, site }) => {
+test('a page in the HTTP cache from an old build is not mistaken for the new one', async ({ page, site }) => {
   site.manner = (_request, response, name) => {
     if (name === 'index.html') response.setHeader('cache-control', 'max-age=3600');
     return false;
@@ -151,7 +143,7 @@ test('a page that the browser remembers from an older build is not taken for the
   await expect(page.getByText('build 2')).toBeVisible();
 });
 
-test('a build that is still being copied to the server, behind a page for missing files: nothing wrong is kept', async ({ page, site }) => {
+test('a partly deployed build is not cached, even if the server answers missing files with a fallback page', async ({ page, site }) => {
   await open(page, site);
   await kept(page);
   const next = smallBuild('2');
@@ -171,7 +163,7 @@ test('a build that is still being copied to the server, behind a page for missin
   await kept(page, '2');
 });
 
-test('a first visit on a bad network: the next attempt loads the rest only', async ({ page, site }) => {
+test('after an interrupted first visit, a retry fetches only the missing files', async ({ page, site }) => {
   site.manner = (request, _response, name) => name === 'assets/late-1.js' && Boolean(request.socket.destroy());
   await open(page, site);
   await expect.poll(() => site.asked).toContain('assets/late-1.js');
@@ -183,7 +175,7 @@ test('a first visit on a bad network: the next attempt loads the rest only', asy
   expect(site.asked).toEqual(['offline.js', 'assets/late-1.js']);
 });
 
-test('what the browser has cleared is kept again at the next visit', async ({ page, site }) => {
+test('a cleared cache is refilled on the next visit', async ({ page, site }) => {
   await open(page, site);
   await kept(page);
   await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
@@ -193,7 +185,7 @@ test('what the browser has cleared is kept again at the next visit', async ({ pa
   await open(page, site);
 });
 
-test('any form of the address, and a server whose answers vary or lead round a corner', async ({ page, site }) => {
+test('works with any form of the URL, and with Vary headers and redirected assets', async ({ page, site }) => {
   site.manner = (request, response, name) => {
     response.setHeader('vary', '*');
     const { pathname, search } = new URL(request.url!, site.address);
@@ -212,7 +204,7 @@ test('any form of the address, and a server whose answers vary or lead round a c
   }
 });
 
-test('what else lies in the folder is left to the browser and the server', async ({ page, site }) => {
+test('other files in the folder bypass the service worker', async ({ page, site }) => {
   await open(page, site);
   await kept(page);
   site.manner = (_request, response, name) => {
@@ -235,7 +227,7 @@ async function open(page: Page, site: Site): Promise<void> {
   await expect(page.getByText('build 1')).toBeVisible();
 }
 
-/** Waits until this build is kept whole, and its worker at work. */
+/** Waits until the build is fully cached and its service worker is active. */
 async function kept(page: Page, build = ''): Promise<void> {
   const isKept = async (title: string): Promise<boolean> => {
     const worker = await navigator.serviceWorker.getRegistration();

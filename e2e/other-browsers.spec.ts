@@ -1,5 +1,4 @@
-// The journeys that matter, in Firefox and in WebKit: a run starts, is stepped, scrubbed, broken, taught with, saved, exported and kept. What is
-// seen by few, and what does not depend on the browser, is passed in Chromium alone.
+// Core end-to-end tests for Firefox and WebKit. Rarely used and browser-independent features are tested only in Chromium.
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -26,17 +25,17 @@ const test = base.extend<{ visit: Visit }, { other: OtherBrowser }>({
     },
     { scope: 'worker' },
   ],
-  // A port of its own: the journeys share a browser, and none finds what another has stored.
+  // The tests share a browser, so each gets its own port to isolate its storage.
   visit: async ({ other }, use) => {
     const server = serveFolder(fileURLToPath(new URL('../dist', import.meta.url)), BASE).listen(0, '127.0.0.1');
     await once(server, 'listening');
     await use(new Visit(other.driver, `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`));
-    // It stays open, so that its port is not given out again.
+    // Leave the server open so that its port is not reused.
     server.unref();
   },
 });
 
-test('the cluster is at work when the page opens, and is the same as in Node', async ({ visit }) => {
+test('the cluster runs when the page opens, with the same digest as in Node', async ({ visit }) => {
   await visit.open();
   const time = (): Promise<number> => visit.evaluate(() => window.synod.time());
   const first = await time();
@@ -51,7 +50,7 @@ test('the cluster is at work when the page opens, and is the same as in Node', a
   expect(digest).toBe(printDigest(moment.world.digest()));
 });
 
-test('stepped, taken back, scrubbed; and the leader crashed', async ({ visit }) => {
+test('stepping, stepping back, scrubbing and crashing the leader', async ({ visit }) => {
   await visit.open();
   await visit.calm();
   const tip = await visit.digest();
@@ -75,14 +74,14 @@ test('stepped, taken back, scrubbed; and the leader crashed', async ({ visit }) 
   await eventually(() => visit.text('.stage .kit-panel-note')).toMatch(/^n[23] leads/);
 });
 
-test('a lesson points at a node, asks, and goes on', async ({ visit }) => {
+test('a lesson highlights a node, asks a question and advances', async ({ visit }) => {
   await visit.open('#lesson=majority');
   await eventually(() => visit.text('.lesson-option')).toContain('Now');
   await eventually(() => visit.evaluate(() => document.querySelectorAll('[data-card]').length)).toBe(3);
   const ring = (): Promise<number> =>
     visit.evaluate(() => parseFloat(getComputedStyle(document.querySelector('[data-card="3"] .stage-node-halo')!).strokeWidth));
   await eventually(ring).toBe(5);
-  // Its text cannot slide sideways, and the sentence under the stage is in the middle of its strip.
+  // The lesson text must not scroll horizontally, and the caption must be vertically centered.
   const misplaced = (): Promise<number> =>
     visit.evaluate(() => {
       const text = document.querySelector('.lesson-body')!;
@@ -95,11 +94,11 @@ test('a lesson points at a node, asks, and goes on', async ({ visit }) => {
   await eventually(() => visit.text('#lesson-title')).toBe('Two of three are enough');
 });
 
-test('saved, exported, opened again from its file', async ({ visit }) => {
+test('a run is saved, exported and reopened from its file', async ({ visit }) => {
   await visit.open();
   await visit.calm();
   const saved = await visit.digest();
-  // What the page gives to the browser as a download.
+  // Capture downloads by intercepting `URL.createObjectURL`.
   await visit.evaluate(() => {
     const given: Blob[] = [];
     const make = URL.createObjectURL.bind(URL);
@@ -123,7 +122,7 @@ test('saved, exported, opened again from its file', async ({ visit }) => {
   await visit.shows(saved);
 });
 
-test('loaded again, the run is as it was', async ({ visit }) => {
+test('the run is unchanged after a reload', async ({ visit }) => {
   await visit.open();
   await visit.calm();
   await visit.crashLeader();
@@ -134,7 +133,7 @@ test('loaded again, the run is as it was', async ({ visit }) => {
   await visit.shows(left);
 });
 
-test('left and opened again, by the Back button or by its address, the run can go on', async ({ visit }) => {
+test('the run can continue after leaving and returning by the Back button or the URL', async ({ visit }) => {
   await visit.open();
   await visit.calm();
   for (const comeBack of [() => visit.back(), () => visit.open()]) {
@@ -152,7 +151,7 @@ test('the storage contract holds', async ({ visit }, info) => {
   await visit.goTo(`http://127.0.0.1:${DEV_PORT}/e2e/storage-contract.html`);
   await eventually(() => visit.evaluate(() => window.storageContract !== undefined)).toBe(true);
   const { cases } = await visit.evaluate(() => window.storageContract!);
-  // WebKit's driver opens private windows, which have IndexedDB and no files: what is found without a second copy is another thing.
+  // WebKit's driver opens private windows, which have IndexedDB but no file system, so the backup journal cases do not apply.
   const judged = info.project.name === 'webkit' ? cases.slice(0, CONTRACT.length) : cases;
   expect(judged.filter((c) => c.error !== null)).toEqual([]);
 });

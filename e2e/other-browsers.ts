@@ -1,5 +1,4 @@
-// Firefox and WebKit for the journeys that both take, driven by Selenium's client: WebKit through its own driver, Firefox without one, since it
-// speaks WebDriver's newer protocol (BiDi) itself.
+// Starts Firefox and WebKit for Selenium. WebKit uses its own driver; Firefox needs none, because it supports WebDriver BiDi directly.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -14,17 +13,17 @@ import { STEP_MILLIS } from './playwright-config.ts';
 
 export interface OtherBrowser {
   readonly driver: WebDriver;
-  /** Ends it, with everything that was started for it. */
+  /** Stops the browser and every process started for it. */
   end(): Promise<void>;
 }
 
-/** With nothing stored. */
+/** Starts the browser with empty storage. */
 export const startOther = (name: string): Promise<OtherBrowser> => (name === 'firefox' ? startFirefox() : startWebKit());
 
-/** A group of its own, so that nothing of it is left. */
+/** Spawns the command in its own process group, so that `end` can kill all its children. */
 function start(command: string, args: readonly string[], env = {}): { readonly child: ChildProcess; end(): Promise<void> } {
   const child = spawn(command, args, { detached: true, stdio: ['ignore', 'ignore', 'pipe'], env: { ...process.env, ...env } });
-  // A process that has filled a pipe waits until it is read.
+  // Drain stderr, or the process blocks when the pipe fills.
   child.stderr.resume();
   const gone = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   return {
@@ -36,13 +35,11 @@ function start(command: string, args: readonly string[], env = {}): { readonly c
   };
 }
 
-// WebKit ------------------------------------------------------------------------------------------------------------------
-
 async function startWebKit(): Promise<OtherBrowser> {
   const port = await findFreePort();
-  // Its window needs a screen.
+  // WebKit needs a display.
   const screen = ['-a', '-s', '-screen 0 1400x1000x24'];
-  // Without a graphics card, it draws three times as fast in one layer.
+  // Without a GPU, WebKit renders three times as fast with compositing disabled.
   const { end } = start('xvfb-run', [...screen, findOther('webkit')!, `--port=${port}`], { WEBKIT_DISABLE_COMPOSITING_MODE: '1' });
   const address = `http://127.0.0.1:${port}`;
   await waitForServer(address, STEP_MILLIS);
@@ -50,8 +47,6 @@ async function startWebKit(): Promise<OtherBrowser> {
   await driver.manage().window().setRect({ width: 1280, height: 840 });
   return { driver, end };
 }
-
-// Firefox -----------------------------------------------------------------------------------------------------------------
 
 async function startFirefox(): Promise<OtherBrowser> {
   const profile = await mkdtemp(join(tmpdir(), 'synod-firefox-'));
@@ -76,7 +71,7 @@ async function startFirefox(): Promise<OtherBrowser> {
   };
 }
 
-/** The parts of answers that are read here. */
+/** The fields of BiDi results that this file reads. */
 interface Answer {
   readonly sessionId?: string;
   readonly capabilities?: object;
@@ -86,7 +81,7 @@ interface Answer {
   readonly exceptionDetails?: { readonly text: string };
 }
 
-/** The commands that the journeys use, in the newer protocol. None waits for a page: `Visit` does. */
+/** Translates the Selenium commands that the tests use into BiDi. Navigation does not wait for the page to load; callers must. */
 async function carryOut(command: Command, context: string, ask: (method: string, params: object) => Promise<Answer>): Promise<unknown> {
   const given = command.getParameters();
   switch (command.getName()) {
@@ -111,7 +106,7 @@ async function carryOut(command: Command, context: string, ask: (method: string,
   }
 }
 
-/** What the process says of itself, as soon as it does. */
+/** Resolves with the first capture group once the process's stderr matches `pattern`. */
 function spoken(child: ChildProcess, pattern: RegExp): Promise<string> {
   let text = '';
   return new Promise((resolve, reject) => {

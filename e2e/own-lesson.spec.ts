@@ -1,5 +1,4 @@
-// A teacher’s own lesson: written beside its cluster, saved, given away as a link, brought back as a file, and taken as Synod’s own are. And one made of a run
-// with bookmarks.
+// Custom lessons: writing one in the editor, sharing it as a link or file, taking it, and generating one from a run's bookmarks.
 import { readFile } from 'node:fs/promises';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
 import { expect, test, type Lab } from './lab.ts';
@@ -11,7 +10,6 @@ async function downloaded(lab: Lab, press: () => Promise<void>): Promise<{ reado
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
 
-/** As a file dropped on the page. */
 const drop = (lab: Lab, name: string, text: string): Promise<void> =>
   lab.page.evaluate(
     ({ name, text }) => {
@@ -22,7 +20,7 @@ const drop = (lab: Lab, name: string, text: string): Promise<void> =>
     { name, text },
   );
 
-/** Other words in the field, as if typed there: the cursor stays behind them. */
+/** Replaces text in the field and leaves the cursor after it, as typing would. */
 async function change(field: Locator, from: string, to: string): Promise<void> {
   const text = await field.inputValue();
   expect(text).toContain(from);
@@ -30,7 +28,7 @@ async function change(field: Locator, from: string, to: string): Promise<void> {
   await field.evaluate((f: HTMLTextAreaElement, at) => f.setSelectionRange(at, at), text.indexOf(from) + to.length);
 }
 
-test('a lesson is written beside its cluster, saved, opened by link and by drop, and taken to its end', async ({ lab, page }) => {
+test('a lesson is written in the editor, saved, opened by link and by drop, and completed', async ({ lab, page }) => {
   await lab.openPaused();
   await (await lab.openDrawer('Lessons')).getByRole('button', { name: 'Write a lesson' }).click();
   const drawer = lab.drawer('Write a lesson');
@@ -40,14 +38,14 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
   await expect(player.getByRole('heading', { name: 'Three nodes, one leader' })).toBeVisible();
   await expect(drawer).toContainText('No mistakes. 2 stops');
 
-  await test.step('the lesson follows the cursor, also where no key moves it', async () => {
+  await test.step('the preview follows the cursor, even when it moves without a key press', async () => {
     await field.press('ControlOrMeta+End');
     await expect(player).toContainText('stop 2 of 2');
     await field.evaluate((f: HTMLTextAreaElement) => f.setSelectionRange(0, 0));
     await expect(player).toContainText('stop 1 of 2');
   });
 
-  await test.step('what is typed is shown at once, and each mistake has its line', async () => {
+  await test.step('edits appear immediately, and each mistake shows its line', async () => {
     await change(field, '## Three nodes, one leader', '## Three copies of one log');
     await expect(player.getByRole('heading', { name: 'Three copies of one log' })).toBeVisible();
     await change(field, 'run until leader n1', 'run untl leader n1');
@@ -59,7 +57,7 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
     await expect(mistakes).toHaveCount(0);
   });
 
-  await test.step('the cluster is run anew when what leads to the stop has changed', async () => {
+  await test.step("the cluster reruns when the stop's scenario changes", async () => {
     await change(field, 'command x=1\nrun until acknowledged x=1', 'command y=7\nrun until acknowledged y=7');
     await expect.poll(async () => (await lab.frame()).log.truth[0]?.text).toBe('y=7');
     await change(field, 'run until acknowledged y=7', 'run until acknowledged z=9 within 1s');
@@ -84,53 +82,57 @@ test('a lesson is written beside its cluster, saved, opened by link and by drop,
     await arrived(lab, lesson!);
   });
 
-  await test.step('dropped, it is taken like every other', async () => {
+  await test.step('a dropped lesson works like a built-in one', async () => {
     await player.getByRole('button', { name: 'Leave the lesson' }).click();
     await drop(lab, name, text);
     await arrived(lab, lesson!);
-    // Its options are shuffled by the name that it has here.
+    // Options are shuffled by the lesson ID that the app assigned.
     const own = { ...lesson!, id: await page.evaluate(() => JSON.parse(localStorage.getItem('synod.choices')!).state.lesson as string) };
     for (const i of own.stops.keys()) await pass(player, own, i, true);
     await expect(player).toContainText('2 of your 2 predictions came true.');
   });
 });
 
-test('a file with mistakes opens with them; a run with bookmarks becomes a lesson that plays', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openPaused();
-  await drop(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
-  await expect(lab.notice('broken.md has a mistake')).toContainText('Line 7:');
-  await expect(lab.drawer('Write a lesson').getByRole('region', { name: 'Mistakes' })).toContainText('perhaps “leader”');
-  await page.keyboard.press('Escape');
-
-  await lab.world('title A story\ncluster 3 exact seed=1\ntimeout n1\nrun until leader n1');
-  const bookmark = async (title: string, words: string): Promise<void> => {
-    await page.keyboard.press('b');
-    const dialog = page.getByRole('dialog');
-    await dialog.getByLabel('Title').fill(title);
-    await dialog.getByLabel('Text').fill(words);
+test(
+  'a file with mistakes opens in the editor, and a run with bookmarks exports as a playable lesson',
+  { tag: '@soak' },
+  async ({ lab, page }) => {
+    await lab.openPaused();
+    await drop(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
+    await expect(lab.notice('broken.md has a mistake')).toContainText('Line 7:');
+    await expect(lab.drawer('Write a lesson').getByRole('region', { name: 'Mistakes' })).toContainText('perhaps “leader”');
     await page.keyboard.press('Escape');
-    await expect(dialog).toHaveCount(0);
-  };
-  await bookmark('n1 leads', 'See who promised.');
-  await page.evaluate(() => window.synod.input({ kind: 'crash', node: 1 }));
-  await lab.until('leader n2 or leader n3');
-  const end = await lab.digest();
-  await bookmark('Another leader', 'The other two are enough.');
-  await page.keyboard.press('Shift+S');
-  await page.getByRole('dialog', { name: 'Export' }).getByText('Lesson', { exact: true }).click();
-  const { name, text } = await downloaded(lab, () =>
-    page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click(),
-  );
-  expect(name).toBe('a-story.md');
-  await page.keyboard.press('Escape');
 
-  await drop(lab, name, text);
-  const player = page.locator('[data-part="lesson"]');
-  await expect(player.getByRole('heading', { name: 'n1 leads' })).toBeVisible();
-  await player.getByRole('button', { name: 'Go on' }).click();
-  await expect(player.getByRole('heading', { name: 'Another leader' })).toBeVisible();
-  await expect.poll(() => lab.digest()).toMatchObject({ event: end.event, digest: end.digest });
-});
+    await lab.world('title A story\ncluster 3 exact seed=1\ntimeout n1\nrun until leader n1');
+    const bookmark = async (title: string, words: string): Promise<void> => {
+      await page.keyboard.press('b');
+      const dialog = page.getByRole('dialog');
+      await dialog.getByLabel('Title').fill(title);
+      await dialog.getByLabel('Text').fill(words);
+      await page.keyboard.press('Escape');
+      await expect(dialog).toHaveCount(0);
+    };
+    await bookmark('n1 leads', 'See who promised.');
+    await page.evaluate(() => window.synod.input({ kind: 'crash', node: 1 }));
+    await lab.until('leader n2 or leader n3');
+    const end = await lab.digest();
+    await bookmark('Another leader', 'The other two are enough.');
+    await page.keyboard.press('Shift+S');
+    await page.getByRole('dialog', { name: 'Export' }).getByText('Lesson', { exact: true }).click();
+    const { name, text } = await downloaded(lab, () =>
+      page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click(),
+    );
+    expect(name).toBe('a-story.md');
+    await page.keyboard.press('Escape');
+
+    await drop(lab, name, text);
+    const player = page.locator('[data-part="lesson"]');
+    await expect(player.getByRole('heading', { name: 'n1 leads' })).toBeVisible();
+    await player.getByRole('button', { name: 'Go on' }).click();
+    await expect(player.getByRole('heading', { name: 'Another leader' })).toBeVisible();
+    await expect.poll(() => lab.digest()).toMatchObject({ event: end.event, digest: end.digest });
+  },
+);
 
 test('a Markdown lesson is rendered without comments or remote images, and saved with its engine', async ({ lab, page }) => {
   await lab.openPaused();

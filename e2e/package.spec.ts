@@ -1,5 +1,5 @@
-// Synod installed as a package, outside the checkout: from a packed file, with no network, and from a git address. There it opens the laboratory, does
-// what the manual says, and needs nothing but itself.
+// Installs the package outside the checkout, from a tarball (offline) and from a git URL. It must serve the lab, run the manual's example,
+// and have no dependencies.
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const MANUAL = readFileSync(`${ROOT}docs/reference/package.md`, 'utf8');
 const [, EXAMPLE, PRINTED] = /```js\n([\s\S]*?)```\n\nIt prints\n\n```\n([\s\S]*?)```/.exec(MANUAL)!;
 
-/** Somebody's own project, which is gone after the test. */
+/** A temporary project that depends on the package. */
 class Project {
   readonly folder = mkdtempSync(join(tmpdir(), 'synod-project-'));
 
@@ -27,7 +27,7 @@ class Project {
     writeFileSync(this.at(name), text);
   }
 
-  /** What the command prints. It must succeed. */
+  /** Runs a command, asserts that it succeeds, and returns its stdout. */
   run(program: string, ...args: string[]): string {
     const { status, stdout, stderr } = spawnSync(program, args, { cwd: this.folder, encoding: 'utf8', env: withoutNpm() });
     expect(status, `${program} ${args.join(' ')}\n${stdout}${stderr}`).toBe(0);
@@ -48,7 +48,7 @@ class Project {
   }
 }
 
-/** As from a person’s own terminal, not from within `npm test`, and without colours. */
+/** The environment without npm's variables or forced colors, as in a user's terminal. */
 const withoutNpm = (): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD|NODE_ENV|FORCE_COLOR)/i.test(name)));
 
@@ -62,7 +62,7 @@ const it = test.extend<{ project: Project }>({
   },
 });
 
-it('packed and installed without a network, it opens the laboratory, and programs can use it', async ({ project, lab }) => {
+it('installed offline from a tarball, the package serves the lab and works as a library', async ({ project, lab }) => {
   const builder = [`${ROOT}node_modules/vite/bin/vite.js`, 'build', '--logLevel', 'warn', '--config', 'tools/package/vite-config.ts'];
   expect(spawnSync(process.execPath, builder, { cwd: ROOT, stdio: 'inherit' }).status).toBe(0);
   const packed = project.run('npm', 'pack', ROOT, '--ignore-scripts', '--json');
@@ -82,7 +82,7 @@ it('packed and installed without a network, it opens the laboratory, and program
   project.synod('run', 'world:leader-dies', '--until', '1s', '--out', 'mine.synod');
   expect(project.synod('verify', 'mine.synod')).toContain('equal');
   expect(project.synod('export', 'mine.synod', '--format', 'html')).toContain('id="synod-run"');
-  // What is built in comes with its licence: libraries of the page, of its workers, and fonts.
+  // Bundled libraries and fonts must ship with their licenses.
   const licences = readFileSync(project.at('node_modules/synod/dist/licences.txt'), 'utf8');
   for (const built of ['react-dom', 'mediabunny', '@fontsource-variable/inter']) expect(licences).toContain(`\n${built} `);
   for (const path of project
@@ -91,7 +91,7 @@ it('packed and installed without a network, it opens the laboratory, and program
     .filter((p) => p.includes('/')))
     expect(existsSync(project.at(`node_modules/synod/${path}`)), path).toBe(true);
 
-  // Its opener of addresses is a program that notes what it is asked for.
+  // A fake `xdg-open` records the URL that it receives.
   mkdirSync(project.at('desktop'));
   writeFileSync(project.at('desktop/xdg-open'), '#!/bin/sh\necho "$1" > asked\n', { mode: 0o755 });
   const env = { ...withoutNpm(), DISPLAY: ':0', PATH: `${project.at('desktop')}:${process.env['PATH']}` };
@@ -106,7 +106,7 @@ it('packed and installed without a network, it opens the laboratory, and program
   expect(await ended).toBe(0);
 });
 
-it('installed from a git address, it is built there, and is the same package', { tag: '@soak' }, async ({ project }) => {
+it('installed from a git URL, the package builds itself and works the same way', { tag: '@soak' }, async ({ project }) => {
   const listed = spawnSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' }).stdout;
   for (const name of listed.split('\n').filter((n) => n !== '' && existsSync(ROOT + n))) {
     mkdirSync(dirname(project.at(`origin/${name}`)), { recursive: true });

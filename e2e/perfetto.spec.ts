@@ -1,4 +1,4 @@
-// Exports of random runs, opened in Perfetto's own page. What it has made of them is asked in its SQL.
+// Opens exported runs in the Perfetto UI and checks the imported data with SQL queries.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
@@ -17,7 +17,7 @@ interface PerfettoPage {
   readonly globals: { readonly engines: Map<string, { query(sql: string): Promise<{ iter(columns: object): Rows }> }> };
 }
 
-/** Its files come from the disk; every other request is refused in the browser. */
+/** Serves Perfetto's files from disk and blocks every other request. */
 async function openInPerfetto(page: Page, text: string): Promise<void> {
   const { origin } = new URL(APP);
   await page.context().route('**', (route) => {
@@ -30,7 +30,7 @@ async function openInPerfetto(page: Page, text: string): Promise<void> {
   await expect(page.getByText('clients 10002')).toBeVisible();
 }
 
-/** The column `it` of each row. */
+/** Runs a query and returns the sorted values of its column named `it`. */
 const select = (page: Page, sql: string): Promise<string[]> =>
   page.evaluate(async (sql) => {
     const [engine] = (window as unknown as PerfettoPage).globals.engines.values();
@@ -40,7 +40,9 @@ const select = (page: Page, sql: string): Promise<string[]> =>
   }, sql);
 
 for (const [side, protocol] of ['Multi-Paxos', 'Raft'].entries())
-  test(`Perfetto reads a run of ${protocol}: each arrow joins its own message, each session has one track`, async ({ page }) => {
+  test(`Perfetto reads a run of ${protocol}: each arrow connects one message's send and receipt, and each session has one track`, async ({
+    page,
+  }) => {
     const text = [...exportCourse(runSeedOnBoth(1)[side]!, 'chrome')].map((part) => part.text).join('');
     const { traceEvents } = JSON.parse(text) as { traceEvents: { ph: string; id: string; name: string }[] };
     const of = (phase: string) => traceEvents.filter((e) => e.ph === phase);

@@ -1,4 +1,4 @@
-// The same story on a phone, by touch: nothing is cut off, everything is a tap away.
+// Touch interaction and layout on phones and tablets.
 import { faults } from './fits.ts';
 import { CALM, expect, test, textOn } from './lab.ts';
 
@@ -16,19 +16,19 @@ test('on a phone, by touch: play, crash, log, events, a node, a drawer', async (
   await lab.play().tap();
   await lab.still();
 
-  await test.step('the leader is crashed by the suggestion', async () => {
+  await test.step('crash the leader with the suggested action', async () => {
     await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Crash the leader' }).tap();
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
     await lab.until('leader n2 or leader n3');
   });
 
-  await test.step('log and events stand behind tabs', async () => {
+  await test.step('the log and events are in tabs', async () => {
     await expect(page.getByRole('grid', { name: 'Log: slots by nodes' })).toBeVisible();
     await page.getByRole('tab', { name: 'Events' }).tap();
     await expect(lab.event(/^n1 crashes/).first()).toBeVisible();
   });
 
-  await test.step('a node is tapped: what it is, and what can be done', async () => {
+  await test.step('tapping a node shows its details and actions', async () => {
     await lab.card(1).tap();
     await page.getByRole('tab', { name: 'Selected' }).tap();
     await page.getByRole('button', { name: 'Restart', exact: true }).tap();
@@ -45,7 +45,7 @@ test('on a phone, by touch: play, crash, log, events, a node, a drawer', async (
     await lab.button('Close Clients').tap();
   });
 
-  await test.step('time is scrubbed by a finger', async () => {
+  await test.step('tapping the timeline seeks', async () => {
     const { event } = await lab.digest();
     const box = (await page.getByRole('slider', { name: 'Playhead' }).boundingBox())!;
     await page.touchscreen.tap(box.x + box.width * 0.3, box.y + box.height / 2);
@@ -55,7 +55,7 @@ test('on a phone, by touch: play, crash, log, events, a node, a drawer', async (
   });
 });
 
-test('what is typed right after the key of a field that has yet to be loaded goes into it', async ({ lab, page }) => {
+test('text typed right after a shortcut reaches a field that is still loading', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const { event } = await lab.digest();
   await page.keyboard.type('/promise');
@@ -63,7 +63,7 @@ test('what is typed right after the key of a field that has yet to be loaded goe
   expect((await lab.digest()).event).toBe(event);
 });
 
-/** Phones upright and lying, the short ones too, and tablets. */
+/** Phones in portrait and landscape, including short ones, and tablets. */
 const SCREENS = ['390x844', '390x664', '360x640', '844x390', '667x375', '768x1024', '820x1180', '1024x768'];
 const SMALLEST = ['360x640', '667x375'];
 
@@ -72,50 +72,46 @@ function sizeOf(screen: string): { width: number; height: number } {
   return { width, height };
 }
 
-test(
-  'on every phone and tablet nothing overlaps, nothing is cut off, and all of it can be read and touched',
-  { tag: '@soak' },
-  async ({ lab, page }) => {
-    await lab.open();
-    const look = async (what: string, screens = SCREENS): Promise<void> => {
-      for (const screen of screens) {
-        await page.setViewportSize(sizeOf(screen));
-        await expect(page.locator('.stage-picture')).toBeVisible();
-        // The parts of another layout are loaded and measured a moment later.
-        await expect.poll(() => faults(page), `${what}, ${screen}`).toEqual([]);
-      }
-    };
-    for (const nodes of [3, 5, 6, 8, 9]) {
-      await lab.world(`title ${nodes} nodes\ncluster ${nodes} seed=3 clients=3\ntimeout n1\nrun until leader n1\nrun until acknowledged 4`);
-      await look(`${nodes} nodes`);
+test('on every phone and tablet size, nothing overlaps, overflows or is too small', { tag: '@soak' }, async ({ lab, page }) => {
+  await lab.open();
+  const look = async (what: string, screens = SCREENS): Promise<void> => {
+    for (const screen of screens) {
+      await page.setViewportSize(sizeOf(screen));
+      await expect(page.locator('.stage-picture')).toBeVisible();
+      // A new layout loads and measures its parts asynchronously.
+      await expect.poll(() => faults(page), `${what}, ${screen}`).toEqual([]);
     }
-    await page.goto('#lesson=leader-dies');
-    await expect(page.locator('.lesson-body h2')).toBeVisible();
-    await look('a lesson');
-    await page.goto('#lesson=phantom');
-    await expect(page.getByRole('heading', { name: 'A leader that answers too early' })).toBeVisible();
-    await look('a lesson under a band', SMALLEST);
-    await page.locator('.lesson-option').first().tap();
-    await expect(page.locator('.lesson-reply')).toBeVisible();
-    await page.getByRole('tab', { name: 'Cluster' }).tap();
-    await look('its second stop, with more buttons', SMALLEST);
-    await lab.world(CALM);
-    await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
-    await lab.settled();
-    await look('the past', ['390x844', '375x667']);
-    await page.keyboard.press('x');
-    await expect(lab.notice('A new branch begins here')).toBeVisible();
-    await look('a notice', SMALLEST);
-    await page.getByRole('tab', { name: 'Events' }).tap();
-    await page.getByRole('button', { name: /Topics/ }).tap();
-    await look('events and their topics', SMALLEST);
-    await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
-    await expect(page.getByRole('switch').first()).toBeVisible();
-    await look('controls', SMALLEST);
-  },
-);
+  };
+  for (const nodes of [3, 5, 6, 8, 9]) {
+    await lab.world(`title ${nodes} nodes\ncluster ${nodes} seed=3 clients=3\ntimeout n1\nrun until leader n1\nrun until acknowledged 4`);
+    await look(`${nodes} nodes`);
+  }
+  await page.goto('#lesson=leader-dies');
+  await expect(page.locator('.lesson-body h2')).toBeVisible();
+  await look('a lesson');
+  await page.goto('#lesson=phantom');
+  await expect(page.getByRole('heading', { name: 'A leader that answers too early' })).toBeVisible();
+  await look('a lesson under a band', SMALLEST);
+  await page.locator('.lesson-option').first().tap();
+  await expect(page.locator('.lesson-reply')).toBeVisible();
+  await page.getByRole('tab', { name: 'Cluster' }).tap();
+  await look('its second stop, with more buttons', SMALLEST);
+  await lab.world(CALM);
+  await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
+  await lab.settled();
+  await look('the past', ['390x844', '375x667']);
+  await page.keyboard.press('x');
+  await expect(lab.notice('A new branch begins here')).toBeVisible();
+  await look('a notice', SMALLEST);
+  await page.getByRole('tab', { name: 'Events' }).tap();
+  await page.getByRole('button', { name: /Topics/ }).tap();
+  await look('events and their topics', SMALLEST);
+  await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
+  await expect(page.getByRole('switch').first()).toBeVisible();
+  await look('controls', SMALLEST);
+});
 
-test('What if shows nine nodes together with their time, upright and sideways', async ({ lab, page }) => {
+test('What if shows nine nodes and the timeline together, in portrait and landscape', async ({ lab, page }) => {
   await lab.openWorld(CALM.replace('cluster 3', 'cluster 9'));
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
@@ -133,7 +129,7 @@ test('What if shows nine nodes together with their time, upright and sideways', 
   }
 });
 
-test('at 400 % zoom a lesson can be read and answered, also under a band', async ({ lab, page }) => {
+test('at 400% zoom a lesson can be read and answered, even below a banner', async ({ lab, page }) => {
   await page.setViewportSize({ width: 320, height: 256 });
   await lab.open('#lesson=phantom');
   const option = page.locator('.lesson-option').first();
@@ -145,7 +141,7 @@ test('at 400 % zoom a lesson can be read and answered, also under a band', async
   await (await lab.openDrawer('Help')).getByRole('button', { name: 'Close Help' }).tap();
 });
 
-test('a notice goes away by itself', async ({ lab, page }) => {
+test('a notice is dismissed automatically', async ({ lab, page }) => {
   await page.clock.install();
   await lab.openWorld(CALM);
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));

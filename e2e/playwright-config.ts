@@ -1,11 +1,11 @@
-// Journeys in a real Chromium: on the built app, served as plain files under a path; the storage contract on the development server.
+// End-to-end tests run against the built app, served statically under a subpath. The storage contract runs on the development server.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from '../tools/browser.mjs';
 import { findOther, OTHERS } from '../tools/other-programs.mjs';
 
 export const BASE = '/courses/paxos/';
-/** Each server takes a port that is free. Playwright puts the one that it prints into the environment, before the first journey. */
+/** Each server listens on a free port and prints it. Playwright copies the port into the environment before the first test. */
 export const APP_PORT = Number(process.env['SYNOD_APP_PORT']);
 export const DEV_PORT = Number(process.env['SYNOD_DEV_PORT']);
 export const APP = `http://127.0.0.1:${APP_PORT}${BASE}`;
@@ -13,13 +13,13 @@ export const APP = `http://127.0.0.1:${APP_PORT}${BASE}`;
 const executablePath = await findBrowser();
 if (executablePath === null) throw new Error('No Chromium was found. `npm test` installs one; SYNOD_BROWSER names one.');
 
-/** As root Chromium needs --no-sandbox; the rest keeps it from asking the network for things of its own. */
+/** Chromium needs `--no-sandbox` when run as root. The other flags disable its background network traffic. */
 export const BROWSER = {
   executablePath,
   args: ['--no-sandbox', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run'],
 };
 
-/** Against hanging only: a busy machine may be many times slower. */
+/** Only guards against hangs. Generous, because a busy machine can be many times slower. */
 export const STEP_MILLIS = 120_000;
 
 export default defineConfig({
@@ -35,10 +35,10 @@ export default defineConfig({
     baseURL: APP,
     viewport: { width: 1280, height: 800 },
     actionTimeout: STEP_MILLIS,
-    // A pause after each action finds the journeys that pass only because they are quick.
+    // SYNOD_PAUSE adds a delay after each action, to expose tests that depend on timing.
     launchOptions: { ...BROWSER, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
     screenshot: 'only-on-failure',
-    // Each journey begins with an empty browser: keeping all files a hundred times shows nothing. offline.spec.ts allows it.
+    // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts enables service workers.
     serviceWorkers: 'block',
   },
   projects: [

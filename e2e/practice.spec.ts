@@ -1,17 +1,16 @@
-// Be the node, as a student does it: from a link of the teacher's, by keyboard; a wrong move, the rule that it breaks, the answer, the score, and the
-// whole cluster at that moment. Then the teacher takes the lessons away for paper and for Moodle.
+// The "Be the node" exercise from link to score, and the export of lesson questions for Moodle.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, test, textOn } from './lab.ts';
 
 const MOVES = 8;
 
-test('a student plays one node, is told the rule, and sees what to practise', async ({ lab, page }) => {
+test('a student plays one node, sees the rule after a mistake, and gets topics to practice', async ({ lab, page }) => {
   await lab.open('#practise=acceptor&seed=7');
   const dialog = page.getByRole('dialog', { name: /^You are n\d$/ });
   await expect(dialog.getByText('exercise 7 · move 1')).toBeVisible();
 
-  await test.step('a wrong move, put together by keys, is answered with its rule', async () => {
+  await test.step('a wrong move entered by keyboard shows the rule that it breaks', async () => {
     await expect(dialog.locator(':focus')).toHaveCount(1);
     await wrongMove(page);
     await expect(dialog.getByText(/^This breaks rule [AD]\d\.$/)).toBeVisible();
@@ -19,7 +18,7 @@ test('a student plays one node, is told the rule, and sees what to practise', as
     await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
   });
 
-  await test.step('the whole cluster can be seen at that moment, and the exercise waits', async () => {
+  await test.step('the student can view the whole cluster and return to the exercise', async () => {
     await dialog.getByRole('button', { name: 'See the whole cluster' }).click();
     await expect(dialog).toBeHidden();
     await expect.poll(async () => (await lab.run()).title).toBe('Be the node: acceptor 7');
@@ -27,7 +26,7 @@ test('a student plays one node, is told the rule, and sees what to practise', as
     await expect(dialog.getByText('move 1')).toBeVisible();
   });
 
-  await test.step('to the end: the score says what to practise', async () => {
+  await test.step('the final score lists topics to practice', async () => {
     await expect(dialog.locator(':focus')).toHaveCount(1);
     await page.keyboard.press('Enter');
     for (let move = 2; move <= MOVES; move++) {
@@ -55,7 +54,7 @@ test('a student plays one node, is told the rule, and sees what to practise', as
   });
 });
 
-/** Of the ways to answer, write and send, the first that breaks a rule. */
+/** Tries several combinations of answers until one breaks a rule. */
 async function wrongMove(page: Page): Promise<void> {
   const wrong = textOn(page, /^This breaks rule/);
   for (const keys of ['111', '212', '312']) {

@@ -1,7 +1,7 @@
-// Raft in the page: chosen in the controls, told in its own words, kept like any run, and compared with Multi-Paxos.
+// Raft in the app: selection, terminology, persistence, and comparison with Multi-Paxos.
 import { CALM, expect, test } from './lab.ts';
 
-test('a cluster of Raft is begun, loses its leader, and is the same after a reload', { tag: '@smoke' }, async ({ lab, page }) => {
+test('a Raft cluster starts, loses its leader, and is unchanged after a reload', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const cluster = await lab.openDrawer('Cluster');
   await cluster.getByRole('radio', { name: 'Raft' }).click();
@@ -33,7 +33,7 @@ test('a cluster of Raft is begun, loses its leader, and is the same after a relo
   await expect.poll(() => lab.digest()).toEqual(left);
 });
 
-test('one story on both protocols, each in its own words, under one time track', async ({ lab, page }) => {
+test('the same actions replay on both protocols, each with its own terminology, on one timeline', async ({ lab, page }) => {
   await lab.openWorld('title A crash\ncluster 3 clients=2\ntimeout n1\nrun 300ms\ncrash n1\nrun 900ms');
   await page.keyboard.press('Shift+W');
   const dialog = page.getByRole('dialog', { name: 'What if…' });

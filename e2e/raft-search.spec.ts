@@ -1,4 +1,4 @@
-// The search and the explorer in a run of Raft: what they find is told in Raft's words, and plays up to the failed check.
+// The violation search and the explorer work on Raft runs, use Raft's terminology, and play up to the violation.
 import { expect, test } from './lab.ts';
 
 test('the explorer and the search each show two leaders in one term when servers vote twice', { tag: '@soak' }, async ({ lab, page }) => {

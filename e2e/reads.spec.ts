@@ -1,5 +1,4 @@
-// Reads in every mode by keyboard, judged by the whole history of the clients; and a history that no order explains: the run goes on in spite of the
-// violation, the window is drawn on the run's own time, and the time track shows it.
+// Tests every read mode against the linearizability checker, and how a non-linearizable history is displayed.
 import { Hands } from './hands.ts';
 import { expect, test, textOn } from './lab.ts';
 
@@ -12,7 +11,7 @@ run until lease
 run until acknowledged 4
 `;
 
-test('each mode is sent, answered and told apart; the whole history is linearizable', async ({ lab, page }) => {
+test('reads in each mode are answered and labeled, and the history is linearizable', async ({ lab, page }) => {
   const hands = new Hands(lab);
   await lab.openWorld(LEASES);
   await page.keyboard.press('n');
@@ -47,7 +46,7 @@ test('each mode is sent, answered and told apart; the whole history is lineariza
 });
 
 test(
-  'a read that asks nobody: refused, the run goes on, and the window is drawn with the crash and the unknown outcome',
+  'a read without a quorum violates I10, and the failing window shows the crash and the unknown outcome',
   { tag: '@soak' },
   async ({ lab, page }) => {
     const hands = new Hands(lab);
@@ -57,7 +56,7 @@ test(
     await hands.goOnUntil('violation');
     await expect(textOn(page, /^I10 does not hold at event/)).toBeVisible();
 
-    await test.step('the run is stopped; ⇧ G goes on in spite of it, and the check stays broken', async () => {
+    await test.step('the run stops, Shift+G continues it, and the check stays failed', async () => {
       const { event } = await lab.digest();
       await page.keyboard.press('c');
       expect((await lab.digest()).event).toBe(event);
@@ -68,7 +67,7 @@ test(
       await expect(lab.button(/^I10 does not hold\. Open the checks/)).toBeVisible();
     });
 
-    await test.step('three operations, one of unknown outcome, that no order explains', async () => {
+    await test.step('three operations, one with an unknown outcome, have no linearization', async () => {
       const checks = await hands.drawer(7, 'Checks');
       await hands.press(checks.getByRole('button', { name: 'Check the whole history' }));
       await expect(checks.getByText('Not linearizable', { exact: true })).toBeVisible();
@@ -86,7 +85,7 @@ test(
   },
 );
 
-test('the phantom write: what the client was told is done is nowhere', { tag: '@soak' }, async ({ lab, page }) => {
+test('the phantom write is acknowledged but cannot be read', { tag: '@soak' }, async ({ lab, page }) => {
   const hands = new Hands(lab);
   await lab.open();
   await hands.world('Phantom write (reply early)');

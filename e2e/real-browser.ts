@@ -1,5 +1,5 @@
-// A Chromium of its own process group with a profile on disk, for what a test runner's browser cannot show: what is left after SIGKILL.
-// Started and killed here, driven over its debugging port. `newContext()` would keep everything in memory.
+// Launches Chromium in its own process group with an on-disk profile, to test what survives SIGKILL. Playwright's `newContext()` would keep
+// everything in memory.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -21,7 +21,7 @@ const FLAGS = [
 export const makeProfile = (): Promise<string> => mkdtemp(join(tmpdir(), 'synod-profile-'));
 export const removeProfile = (profile: string): Promise<void> => rm(profile, { recursive: true, force: true, maxRetries: 5 });
 
-/** What the browser does by itself when it finds its database damaged: all of IndexedDB is gone from the profile. Returns how many folders. */
+/** Deletes IndexedDB from the profile, as Chromium does when it detects corruption. Returns the number of folders removed. */
 export async function loseIndexedDb(profile: string): Promise<number> {
   const found = (await readdir(profile, { recursive: true }))
     .filter((path) => basename(path) === 'IndexedDB')
@@ -32,9 +32,9 @@ export async function loseIndexedDb(profile: string): Promise<number> {
 
 export interface RealBrowser {
   readonly page: Page;
-  /** SIGKILL to the whole group; resolves when the browser is gone, which it may have been before. */
+  /** Sends SIGKILL to the process group and waits for the exit. Safe to call after the browser has exited. */
   kill(): Promise<void>;
-  /** Ends it as a person would. */
+  /** Closes the browser gracefully. */
   quit(): Promise<void>;
 }
 

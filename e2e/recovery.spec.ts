@@ -1,4 +1,4 @@
-// Recovery entry by entry (D7): reached from the node and from its event, walked by keyboard, a torn tail and a checkpoint among what is told.
+// The step-by-step recovery view (D7), including a checkpoint and a torn tail.
 import { WORLDS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
@@ -34,7 +34,7 @@ test('by keyboard: a node restarts from a checkpoint, and its recovery is steppe
   await expect(lab.button('Pause')).toBeVisible();
 });
 
-test('from the event: a torn tail is cut off first', async ({ lab, page }) => {
+test('opened from the restart event, recovery first truncates a torn tail', async ({ lab, page }) => {
   await lab.openWorld(ready('torn-tail'));
   await page.keyboard.press('3');
   await page.keyboard.press('r');

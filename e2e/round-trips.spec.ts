@@ -1,5 +1,5 @@
-// Saved, opened and executed again in this browser, every ready world, every lesson and random runs have the digests that Node finds: at every
-// interval, which one sum over all of them shows. SYNOD_ROUND_TRIPS sets how many random runs (the whole proof: 1000).
+// Save/load round trips must give the same digests in the browser as in Node. SYNOD_ROUND_TRIPS sets the number of random runs (1000 for
+// the full check).
 import { expect, test } from '@playwright/test';
 import { READY, tripOfReady, tripOfSeed } from '../tools/round-trip.ts';
 import { DEV_PORT } from './playwright-config.ts';

@@ -1,9 +1,9 @@
-// The page of the round trips: the same code as in Node, in this browser, in slices; the number of random runs stands in the address.
+// Test page that runs the round trips in the browser, in time slices. The `seeds` query parameter sets the number of random runs.
 import { READY, tripOfReady, tripOfSeed, type RoundTrip } from '../tools/round-trip.ts';
 
 declare global {
   interface Window {
-    /** Set when all runs have been made. */
+    /** Set when all round trips have finished. */
     roundTrips?: readonly RoundTrip[];
   }
 }

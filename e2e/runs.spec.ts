@@ -1,4 +1,4 @@
-// My runs: several are kept, opened, renamed, saved and deleted; one goes on in another tab, also where the server is a plain http one.
+// Managing stored runs, and taking over a run from another tab, including over plain HTTP.
 import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
 import { courseLesson } from '../src/features/lessons/model/index.ts';
@@ -9,7 +9,7 @@ const stability = courseLesson('stability');
 
 const OTHER = CALM.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
 
-test('opening a world keeps the run before; each can be opened, renamed, saved and deleted', async ({ lab, page }) => {
+test('opening a world keeps the previous run, and each run can be opened, renamed, saved and deleted', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
@@ -21,7 +21,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
   await expect(run('Homework')).toContainText('Open now');
   await expect(run('A calm cluster')).toContainText('Modified, kept');
 
-  await test.step('renamed while another is open, and opened', async () => {
+  await test.step('rename a run while another is open, then open it', async () => {
     await run('A calm cluster').getByRole('button', { name: 'Rename “A calm cluster”' }).click();
     await page.keyboard.type('Lecture 5');
     await page.keyboard.press('Enter');
@@ -35,7 +35,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
     expect(await lab.digest()).toEqual(calm);
   });
 
-  await test.step('saved without being opened', async () => {
+  await test.step('save a run without opening it', async () => {
     const downloading = page.waitForEvent('download');
     await run('Homework').getByRole('button', { name: 'Save “Homework” as a file' }).click();
     const file = await downloading;
@@ -43,7 +43,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
     expect(await readFile(await file.path(), 'utf8')).toContain('"title":"Homework"');
   });
 
-  await test.step('deleted, after a question; the open one is not', async () => {
+  await test.step('deleting needs confirmation and is disabled for the open run', async () => {
     await expect(run('Lecture 5').getByRole('button', { name: /^Delete/ })).toBeDisabled();
     await run('Homework')
       .getByRole('button', { name: /^Delete/ })
@@ -57,7 +57,7 @@ test('opening a world keeps the run before; each can be opened, renamed, saved a
   });
 });
 
-test('a lesson that is left and come back to finds its own run', async ({ lab, page }) => {
+test('returning to a lesson reopens its run', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const card = (of: Page) => of.getByRole('listitem').filter({ has: of.getByRole('heading', { name: stability.title }) });
   await page.keyboard.press('l');
@@ -68,7 +68,7 @@ test('a lesson that is left and come back to finds its own run', async ({ lab, p
   await expect(page.getByRole('heading', { name: stability.stops[0]!.title })).toBeVisible();
   const { id } = await lab.run();
   const place = await lab.digest();
-  // Another run is opened, here by the address: the lesson does not stay beside it.
+  // Opening another run by URL closes the lesson.
   await page.evaluate(() => (location.hash = '#world=a-calm-cluster'));
   await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
   await expect(page.locator('[data-part="lesson"]')).toHaveCount(0);
@@ -80,7 +80,7 @@ test('a lesson that is left and come back to finds its own run', async ({ lab, p
   await expect.poll(() => lab.digest()).toEqual(place);
 });
 
-test('an address that names a kept run opens it; of one that is not kept the page says so', async ({ lab, context }) => {
+test('a URL that names a stored run opens it, and an unknown name shows a notice', async ({ lab, context }) => {
   await lab.openWorld(CALM);
   const { event } = await lab.digest();
   await lab.world(OTHER);
@@ -93,7 +93,7 @@ test('an address that names a kept run opens it; of one that is not kept the pag
   expect((await tab.run()).title).toBe('A calm cluster');
 });
 
-/** Two tabs, and the run goes from one to the other and back. */
+/** Hands a run from one tab to another and back. */
 async function twoTabs(first: Lab, second: Lab, address: string): Promise<void> {
   await first.open(address);
   await first.world(CALM);
@@ -118,11 +118,11 @@ async function twoTabs(first: Lab, second: Lab, address: string): Promise<void> 
   await first.until('acknowledged 10');
 }
 
-test('a run that is open in another tab goes on here when one says so, and when that tab is closed', async ({ lab, context }) => {
+test('a run open in another tab can be taken over, both while that tab is open and after it closes', async ({ lab, context }) => {
   await twoTabs(lab, new Lab(await context.newPage()), '');
 });
 
-test('over plain http, where browsers give a page no locks and no files, two tabs do the run no harm', async () => {
+test('two tabs share a run safely over plain HTTP, where locks and the file system are unavailable', async () => {
   const browser = await chromium.launch({ ...BROWSER, args: [...BROWSER.args, '--host-resolver-rules=MAP school.test 127.0.0.1'] });
   try {
     const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });

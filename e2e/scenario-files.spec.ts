@@ -1,4 +1,3 @@
-// A scenario brought to the page by paste or from a file: a world to go on with. One that is wrong says where, and the open run stays.
 import { CALM, expect, test, type Lab } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -16,7 +15,7 @@ async function paste({ page }: Lab, text: string): Promise<void> {
   await page.locator('body').press('ControlOrMeta+v');
 }
 
-test('as text, as JSON and from a file; what is wrong is refused with its line or step', async ({ lab, page }) => {
+test('scenarios open from pasted text, JSON or a file, and an invalid one is rejected with its step', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const title = (): Promise<string | undefined> => page.evaluate(() => window.synod.run()?.title);
   await paste(lab, JSON.stringify({ ...JSON_FORM, steps: [{ fly: 1 }] }));
@@ -33,7 +32,7 @@ test('as text, as JSON and from a file; what is wrong is refused with its line o
   await expect.poll(title).toBe('From a file');
 });
 
-test('a table of promises and votes is typed, refused where no run leads to it, and begun with: the next leader must propose y', async ({
+test('a table of promises and votes is rejected if unreachable, and otherwise starts a run whose next leader must propose y', async ({
   lab,
   page,
 }) => {

@@ -1,4 +1,4 @@
-// The page as a screen reader has it: roles, names, the focus, and what is said; by keys alone.
+// Screen reader support: roles, names, focus and announcements, by keyboard alone.
 import { LESSONS, plainText, type Lesson, type Question } from '../src/features/lessons/model/index.ts';
 import { Hands } from './hands.ts';
 import { CALM, expect, test, type Lab } from './lab.ts';
@@ -16,7 +16,7 @@ test('a blind student finishes the first three lessons', { tag: '@soak' }, async
       const end = page.getByRole('region', { name: 'End of the lesson' });
       await expect(end).toBeFocused();
       await expect(spokenIn(page)).toContainText(`That was “${lesson.title}”.`);
-      // What is asked about the lessons before.
+      // Review questions about earlier lessons.
       const recall = end.getByRole('group', { name: 'From earlier lessons' });
       for (let left = await recall.count(); left > 0; left = await recall.count()) {
         await hands.press(recall.getByRole('button').first());
@@ -31,19 +31,19 @@ async function takeStop(page: Page, hands: Hands, lesson: Lesson, i: number): Pr
   const { title, question } = lesson.stops[i]!;
   const name = plainText(title);
   const heading = page.getByRole('heading', { name, exact: true });
-  // It takes the focus when it comes: that reads it out.
+  // The heading takes focus when it appears, so a screen reader announces it.
   await expect(heading).toBeFocused();
   const stop = page.getByRole('region', { name, exact: true });
   if (question !== null) await hands.press(stop.getByRole('button', { name: rightOf(question), exact: true }));
   const reply = plainText(question?.options.find((o) => o.right)?.reply ?? '');
-  // Given at once, or at the next stop, when the cluster has shown it.
+  // Feedback comes either immediately or at the next stop, after playback.
   if (question?.answered === 'at-once') await expect(spokenIn(page)).toContainText(reply);
   const next = lesson.stops[i + 1];
   const there =
     next === undefined
       ? page.getByRole('region', { name: 'End of the lesson' })
       : page.getByRole('heading', { name: plainText(next.title), exact: true });
-  // The way on has the focus: “Go on”, then “Skip ahead” for as long as the cluster is on its way.
+  // Focus is on "Go on", and then on "Skip ahead" during playback.
   await expect(async () => {
     if (await isFocused(page.getByRole('button', { name: /^(Go on|Finish|Skip ahead)$/ }))) await page.keyboard.press('Enter');
     await expect(there).toBeFocused({ timeout: 700 });
@@ -54,29 +54,29 @@ async function takeStop(page: Page, hands: Hands, lesson: Lesson, i: number): Pr
 const rightOf = ({ options }: Question): string => plainText(options.find((o) => o.right)!.text);
 const isFocused = (what: Locator): Promise<boolean> => what.evaluateAll((all) => all.some((e) => e === document.activeElement));
 
-test('what happens is said: who leads, what was chosen, what an act did, and which message was chosen by a key', async ({ lab, page }) => {
+test('announces the selected message, the result of an action, and leader changes', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const spoken = spokenIn(page);
-  await expect(spoken).toBeAttached(); // it is loaded after the cluster
+  await expect(spoken).toBeAttached(); // The live region loads after the cluster.
   await page.keyboard.press('.');
   const { flights } = await lab.frame();
   await expect(spoken).toContainText(/Selected: .* from n?c?\d to .*Message 1 of \d/);
   await page.keyboard.press('d');
   await expect(spoken).toContainText('is dropped by hand');
   await expect.poll(async () => (await lab.frame()).flights.length).toBe(flights.length - 1);
-  // So slowly that nobody is elected before the crash is said.
+  // Play slowly, so that the crash is announced before any election.
   await page.evaluate(() => window.synod.speed(0.01));
   await page.keyboard.press('Space');
   await expect(lab.play()).toHaveAccessibleName('Pause');
   await page.keyboard.press('x');
-  // The crash, and later the new leader: neither takes the other’s place.
+  // Both the crash and the new leader must be announced.
   await expect(spoken).toContainText(/Nobody leads\..*n1 crashes\./);
   await page.evaluate(() => window.synod.speed(1));
   await expect(spoken).toContainText(/n[23] leads ballot/);
   await namesStandStill(lab);
 });
 
-/** What has the focus while the run plays: a screen reader says every change of its name and value. */
+/** A screen reader announces every change to the focused element's name or value, so these must rarely change during playback. */
 async function namesStandStill({ page }: Lab): Promise<void> {
   for (const role of ['slider', 'button'] as const) {
     const focused = role === 'slider' ? page.getByRole('slider', { name: 'Playhead' }) : page.getByRole('button', { name: /^n2, / });
@@ -93,10 +93,10 @@ async function namesStandStill({ page }: Lab): Promise<void> {
   }
 }
 
-test('the focus is never lost: after a menu, a message that is dropped, and in the log', async ({ lab, page }) => {
+test('focus is not lost after closing a menu, dropping a message or leaving the log', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const hands = new Hands(lab);
-  await test.step('a node’s menu gives it back to the node', async () => {
+  await test.step("a node's menu returns focus to the node", async () => {
     const node = page.getByRole('button', { name: /^n2, / });
     await node.focus();
     await page.keyboard.press('Shift+F10');
@@ -104,13 +104,13 @@ test('the focus is never lost: after a menu, a message that is dropped, and in t
     await page.keyboard.press('Escape');
     await expect(node).toBeFocused();
   });
-  await test.step('its button is gone with the message: the focus stays beside it', async () => {
+  await test.step('when the Drop button disappears, focus moves to its group', async () => {
     await page.keyboard.press('.');
     const message = page.getByRole('region', { name: 'Message', exact: true });
     await hands.press(message.getByRole('button', { name: 'Drop' }));
     await expect(message.getByRole('group', { name: 'Acts on this message' })).toBeFocused();
   });
-  await test.step('Tab leaves the log, also while the run plays, and nothing brings it back', async () => {
+  await test.step('Tab leaves the log during playback, and focus does not jump back', async () => {
     await page.keyboard.press('Space');
     const grid = page.getByRole('grid', { name: 'Log: slots by nodes' });
     await hands.reach(grid);

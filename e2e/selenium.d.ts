@@ -1,4 +1,4 @@
-// The parts of selenium-webdriver that are used; it comes without types.
+// Types for the parts of selenium-webdriver that the tests use. The package has none.
 declare module 'selenium-webdriver' {
   import type { Command } from 'selenium-webdriver/lib/command.js';
 

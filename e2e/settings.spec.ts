@@ -1,22 +1,21 @@
-// Controls of the whole cluster by keyboard, each seen in what it does: kinds of election, batching, checkpoints, clocks, the network, the clients'
-// load. What only a new world can have is drafted and begun; the rest takes effect in the running one.
+// Changes cluster settings by keyboard and checks their effects. Some settings need a new world; the rest apply to the running one.
 import { Hands } from './hands.ts';
 import { CALM, expect, test, textOn, type Lab } from './lab.ts';
 
-/** The draft is begun: a new world. */
+/** Starts a new world from the draft settings. */
 async function begin(hands: Hands, lab: Lab): Promise<void> {
   const offer = lab.page.getByRole('region', { name: 'A new world', exact: true });
   await hands.press(offer.getByRole('button', { name: /^Begin the/ }));
 }
 
-/** One answer of c1, from request to reply: how many messages of Phase 1 were sent for it. */
+/** Counts the Phase 1 messages sent until the next command is acknowledged. */
 async function phase1ForOne(lab: Lab): Promise<number> {
   const before = (await lab.frame()).counters;
   await lab.until(`acknowledged ${before.acknowledged + 1}`);
   return (await lab.frame()).counters.phase1 - before.phase1;
 }
 
-test('elections: Basic pays Phase 1 for every command, lazy waits for the first request', { tag: '@soak' }, async ({ lab }) => {
+test('elections: Basic runs Phase 1 for every command, and Lazy waits for the first request', { tag: '@soak' }, async ({ lab }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM.replace('clients=2', 'clients=1'));
   expect(await phase1ForOne(lab)).toBe(0);
@@ -34,7 +33,7 @@ test('elections: Basic pays Phase 1 for every command, lazy waits for the first 
   await lab.played(() => begin(hands, lab));
   await expect.poll(async () => (await lab.frame()).config.election).toBe('lazy');
   await lab.pause();
-  // It may have happened before the pause.
+  // The election may have started before the pause.
   await lab.page.evaluate(() => window.synod.seek(0));
   await lab.until('candidacy');
   expect((await lab.sentences()).join(' ')).toMatch(/request/i);
@@ -56,7 +55,7 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
     await expect(lab.page.locator('.log-grid')).toContainText(/\+\d/);
   });
 
-  await test.step('a coordinated checkpoint, blocking, that takes its time', async () => {
+  await test.step('a slow, coordinated, blocking checkpoint', async () => {
     const checkpoints = await hands.unfold(cluster, 'Checkpoints');
     await hands.choose(checkpoints.getByRole('radiogroup', { name: 'Whose checkpoint' }), 'Coordinated');
     await hands.choose(checkpoints.getByRole('radiogroup', { name: 'How it is taken' }), 'Blocking');
@@ -73,7 +72,7 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
     await expect(lab.page.locator('.log-cell[data-state="folded"]').first()).toBeAttached();
   });
 
-  await test.step('the processor: what waits for it is counted', async () => {
+  await test.step('messages waiting for the processor are counted', async () => {
     const processor = await hands.unfold(cluster, 'Processor');
     await hands.slide(processor.getByRole('slider', { name: 'To handle a message' }), 'PageUp', 6);
     await expect.poll(async () => (await lab.frame()).config.receiveMicros).toBeGreaterThan(300);
@@ -82,40 +81,36 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
   });
 });
 
-test(
-  'clocks drift and leases allow for it, in a new world; a broken rule is begun after a question',
-  { tag: '@soak' },
-  async ({ lab, page }) => {
-    const hands = new Hands(lab);
-    await lab.openWorld(CALM);
-    const cluster = await hands.drawer(3, 'Cluster');
-    const clocks = await hands.unfold(cluster, 'Leases and clocks');
-    await hands.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
-    await hands.slide(clocks.getByRole('slider', { name: 'Clock drift' }), 'PageUp', 6);
-    await hands.slide(clocks.getByRole('slider', { name: 'Clock offset' }), 'PageUp', 6);
-    await lab.played(() => begin(hands, lab));
-    await expect.poll(async () => (await lab.frame()).config.leaseMicros).toBeGreaterThan(0);
-    await lab.pause();
-    await lab.until('lease');
-    const { nodes, leader } = await lab.frame();
-    expect(nodes.some((n) => (n.clock ?? '') !== '')).toBe(true);
-    await page.keyboard.press(String(leader!.node));
-    const details = page.locator('[data-part="inspector"]');
-    await expect(details).toContainText('Its clock shows');
-    await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
-    await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may answer reads alone for another');
+test('clock drift and leases apply in a new world, and disabling a rule needs confirmation', { tag: '@soak' }, async ({ lab, page }) => {
+  const hands = new Hands(lab);
+  await lab.openWorld(CALM);
+  const cluster = await hands.drawer(3, 'Cluster');
+  const clocks = await hands.unfold(cluster, 'Leases and clocks');
+  await hands.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
+  await hands.slide(clocks.getByRole('slider', { name: 'Clock drift' }), 'PageUp', 6);
+  await hands.slide(clocks.getByRole('slider', { name: 'Clock offset' }), 'PageUp', 6);
+  await lab.played(() => begin(hands, lab));
+  await expect.poll(async () => (await lab.frame()).config.leaseMicros).toBeGreaterThan(0);
+  await lab.pause();
+  await lab.until('lease');
+  const { nodes, leader } = await lab.frame();
+  expect(nodes.some((n) => (n.clock ?? '') !== '')).toBe(true);
+  await page.keyboard.press(String(leader!.node));
+  const details = page.locator('[data-part="inspector"]');
+  await expect(details).toContainText('Its clock shows');
+  await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
+  await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may answer reads alone for another');
 
-    await hands.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
-    await begin(hands, lab);
-    const question = page.getByRole('dialog', { name: 'Begin a world that is not Paxos' });
-    await expect(question).toContainText('Leases are held as if every clock ran at the true rate');
-    await hands.press(question.getByRole('button', { name: 'Begin it' }));
-    await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
-    await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
-  },
-);
+  await hands.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
+  await begin(hands, lab);
+  const question = page.getByRole('dialog', { name: 'Begin a world that is not Paxos' });
+  await expect(question).toContainText('Leases are held as if every clock ran at the true rate');
+  await hands.press(question.getByRole('button', { name: 'Begin it' }));
+  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
+});
 
-test('the network: one way cut and mended, a narrow link, heavy delays, order; a paused node', async ({ lab, page }) => {
+test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO order, and a paused node', async ({ lab, page }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM);
   const network = await hands.drawer(4, 'Network');
@@ -146,7 +141,7 @@ test('the network: one way cut and mended, a narrow link, heavy delays, order; a
   await expect(lab.card(3)).not.toHaveAccessibleName(/paused/);
 });
 
-test('clients: an open load past what the disks can do, reads, keys, time-outs; the numbers stand beside the model', async ({ lab }) => {
+test('clients: open load beyond disk capacity, reads, keys and timeouts, with measurements next to the model', async ({ lab }) => {
   const hands = new Hands(lab);
   await lab.openWorld(CALM.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
   await lab.page.keyboard.press('n');

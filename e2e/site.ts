@@ -1,5 +1,4 @@
-// A web server that a journey holds in its hand: it gives out files, and misbehaves as it is told. Small pages with the real worker of
-// tools/offline stand for builds of the app.
+// A static web server whose failures the test controls. Small pages with the real service worker (tools/offline) stand in for app builds.
 import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -10,7 +9,7 @@ import { withFiles } from '../tools/offline/build.ts';
 
 export type Files = ReadonlyMap<string, Buffer>;
 
-/** What it does with a request instead of giving out the file; false: nothing else. */
+/** Returns true if it handled the request, or false to let the server send the file. */
 export type Manner = (request: IncomingMessage, response: ServerResponse, name: string) => boolean;
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -23,7 +22,7 @@ const TYPES: Readonly<Record<string, string>> = {
 export class Site {
   files: Files;
   manner: Manner = () => false;
-  /** What was asked for, by name. */
+  /** Names of the requested files, in order. */
   readonly asked: string[] = [];
   readonly #server: Server;
   #port = 0;
@@ -37,7 +36,7 @@ export class Site {
     return `http://127.0.0.1:${this.#port}/lab/`;
   }
 
-  /** At the same address each time. */
+  /** A restart reuses the same port. */
   async start(): Promise<this> {
     await new Promise<void>((up) => this.#server.listen(this.#port, '127.0.0.1', up));
     this.#port = (this.#server.address() as AddressInfo).port;
@@ -56,7 +55,7 @@ export class Site {
     const name = path.startsWith('/lab/') ? path.slice(5) || 'index.html' : path;
     this.asked.push(name);
     if (this.manner(request, response, name)) return;
-    // As plain servers do for a folder.
+    // Add the trailing slash, as static servers do for a folder.
     if (path === '/lab') return void response.writeHead(301, { location: '/lab/' }).end();
     const file = this.files.get(name);
     if (file === undefined) return void response.writeHead(404).end('There is no such file.');
@@ -66,7 +65,7 @@ export class Site {
 
 const WORKER = readFileSync(new URL('../tools/offline/offline.js', import.meta.url), 'utf8');
 
-/** A page that says which build it is, asks to be kept, and loads a file of its build late. */
+/** A minimal build whose page shows `name`, registers the service worker, and can lazily load one file. */
 export function smallBuild(name: string): Files {
   const files = new Map(
     Object.entries({
@@ -82,7 +81,7 @@ export function smallBuild(name: string): Files {
   return new Map([...files, ['offline.js', Buffer.from(withFiles(WORKER, files))]]);
 }
 
-/** The built app. */
+/** Reads all files in dist/. */
 export async function builtApp(): Promise<Files> {
   const folder = fileURLToPath(new URL('../dist', import.meta.url));
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

@@ -1,10 +1,9 @@
-// The space–time diagram by keyboard: opened, zoomed, an event selected and its moment shown; the selection is the same in the event list, and a
-// message’s on the stage. And its accessibility.
+// The space-time diagram: keyboard navigation, selection shared with the event list and stage, and accessibility.
 import { findViolations } from '../tools/axe.ts';
 import { settle } from '../tools/pictures/settle.ts';
 import { CALM, expect, test, textOn } from './lab.ts';
 
-test('opened, zoomed and stepped through by keys; one selection in all views', async ({ lab, page }) => {
+test('the diagram is opened, zoomed and navigated by keyboard, and all views share the selection', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await lab.until('arrival Accept');
   await page.keyboard.press('q');
@@ -26,7 +25,7 @@ test('opened, zoomed and stepped through by keys; one selection in all views', a
   await expect(row).toHaveCount(1);
   const event = Number(await row.getAttribute('data-event'));
   await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
-  // A heartbeat may be the next message, and those are not drawn.
+  // Retry, because the next message may be a heartbeat, which the diagram omits.
   await expect(async () => {
     await page.keyboard.press('.');
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
@@ -38,10 +37,7 @@ test('opened, zoomed and stepped through by keys; one selection in all views', a
   await expect(lab.cell(0, 1)).toBeVisible();
 });
 
-test('a selected message lights its way in the list of events; a selected event that the filter leaves out is offered', async ({
-  lab,
-  page,
-}) => {
+test('a selected message highlights its events, and a selected event hidden by the filter can be revealed', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await lab.openWorld(CALM);
   await lab.until('in flight 1 Accept');
@@ -62,7 +58,7 @@ test('a selected message lights its way in the list of events; a selected event 
   await expect(page.locator('.event[data-selected]')).toBeInViewport();
 });
 
-test('is remembered, and on a phone it has a tab', async ({ lab, page }) => {
+test('the diagram stays open after a reload, and has a tab on phones', async ({ lab, page }) => {
   await lab.openPaused();
   await page.keyboard.press('q');
   await expect(page.getByRole('application', { name: 'Space–time diagram' })).toBeVisible();

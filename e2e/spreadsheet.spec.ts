@@ -1,4 +1,4 @@
-// CSV files opened in LibreOffice Calc, set to German and to English: numbers arrive as the same numbers, and texts as texts.
+// Opens CSV exports in LibreOffice Calc with German and English locales. Numbers must stay numbers, and text must stay text.
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
@@ -12,10 +12,10 @@ import { csvText, type Cell } from '../src/ui/kit/csv.ts';
 import { csvOf } from '../src/features/sweep/ui/csv.ts';
 import { findOther } from '../tools/other-programs.mjs';
 
-/** Calc's import options: separator, quote, UTF-8, first line, column formats, language, quoted cells as text, dates are detected. */
+/** Calc's import options: separator, quote, UTF-8, first line, column formats, language, quoted cells as text, date detection. */
 const OPTIONS = { '1,5': '59,34,76,1,,1031,false,true', '1.5': '44,34,76,1,,1033,false,true' };
 
-/** The cells that are not empty. One that is neither a number nor a text is named by its kind. */
+/** Returns the non-empty cells. A cell that is neither a number nor text is represented by its type. */
 async function openInCalc(page: Page, csv: string, options: string): Promise<Cell[][]> {
   const at = (name: string): string => test.info().outputPath(name);
   await writeFile(at('sheet.csv'), csv);
@@ -43,7 +43,7 @@ async function openInCalc(page: Page, csv: string, options: string): Promise<Cel
 const sweep: Sweep = { base: DEFAULT_CONFIG, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 3_000_000 };
 
 for (const decimals of ['1,5', '1.5'] as const)
-  test(`a spreadsheet that writes ${decimals} reads Measure’s figures, and students’ words stay words`, async ({ page }) => {
+  test(`a spreadsheet that writes ${decimals} reads measurements as numbers and student answers as text`, async ({ page }) => {
     const measured = { sweep, points: sweep.values.map((v) => drain(measureValue(sweep, v))) };
     const figures = csvParseRows(csvOf(measured)).map((row) =>
       row.filter((c) => c !== '').map((c) => (/^[\d.]+$/.test(c) ? Number(c) : c)),

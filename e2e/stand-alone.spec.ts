@@ -1,5 +1,5 @@
-// The stand-alone pages of three runs, opened as files with the network off: played to the end with Node's digest, stepped, scrubbed, acted in,
-// saved. Nothing is asked for from anywhere, and what is written in a trace stays text.
+// Opens standalone pages from disk with the network off. They must play to Node's digest, stay interactive, make no requests, and treat
+// trace content as text.
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { onlyTitle, type About } from '../src/core/history/about.ts';
@@ -33,7 +33,7 @@ interface Made {
   readonly last: DigestAt;
 }
 
-/** Executed here, with the digests that its file carries. */
+/** Executes a run in Node and writes its trace, with digests. */
 function make(about: About, header: RunHeader, journal: readonly JournalEntry[], ends: (m: Moment) => boolean): Made {
   const moment = Moment.first(header);
   const digests: DigestAt[] = [];
@@ -62,15 +62,15 @@ function random(): Made {
 }
 
 interface Files {
-  /** The page with the run in it, as a file; its address. */
+  /** Writes a standalone page with the run and returns its file URL. */
   page(made: Made, options?: { readonly event?: number; readonly embed?: boolean }): Promise<string>;
-  /** The same by the command line. */
+  /** Like `page`, but exports through the CLI. */
   exported(made: Made): Promise<string>;
-  /** A text as a file; its address. */
+  /** Writes a text file and returns its file URL. */
   file(name: string, text: string): Promise<string>;
 }
 
-/** Files in a folder of their own; and all that a page asks for from anywhere but itself fails the journey. */
+/** Adds a `files` fixture that writes to a temporary folder. */
 const it = test.extend<{ files: Files }>({
   files: async ({ context }, use) => {
     const folder = await mkdtemp(join(tmpdir(), 'synod-pages-'));
@@ -96,7 +96,7 @@ const it = test.extend<{ files: Files }>({
   },
 });
 
-/** What is asked for from now on, but for the page's file and what it has made itself. Nothing of it is answered. */
+/** Goes offline. The returned array collects all later requests, except navigations and blob or data URLs. */
 async function offline(context: BrowserContext): Promise<string[]> {
   const asked: string[] = [];
   context.on('request', (request) => {
@@ -107,7 +107,7 @@ async function offline(context: BrowserContext): Promise<string[]> {
   return asked;
 }
 
-/** The page plays of itself; as fast as it goes, until it stands at the end. */
+/** Expects autoplay, then plays to the end at top speed and checks the digest. */
 async function playToEnd(lab: Lab, last: DigestAt): Promise<void> {
   await expect(lab.button('Pause')).toBeVisible();
   await lab.page.evaluate((speed) => window.synod.speed(speed), FASTEST);
@@ -134,7 +134,7 @@ for (const [name, makeRun] of [
   ['a ready world with faults', world],
   ['a large random world with hostile words', random],
 ] as const)
-  it(`the page of ${name} plays as a file, without a network, to Node's last digest`, async ({ lab, page, context, files }) => {
+  it(`the page of ${name} plays offline from a file to the same final digest as Node`, async ({ lab, page, context, files }) => {
     const made = makeRun();
     const address = await (makeRun === world ? files.exported(made) : files.page(made));
     expect((await stat(new URL(address))).size).toBeLessThan(MAX_PAGE_BYTES);
@@ -145,7 +145,7 @@ for (const [name, makeRun] of [
     expect((await lab.run()).title).toBe(made.title);
     await expect(page.locator('.shell-world-title')).toHaveText(made.title);
     if (makeRun === random) {
-      // What was written stands beside the stage, as text.
+      // The notes and bookmark must appear as plain text.
       await expect(lab.drawer('This run').getByLabel('Notes')).toHaveValue(HOSTILE);
       await expect(lab.drawer('This run').locator('.notes-title')).toHaveText(HOSTILE);
     } else await expect(page.locator('#drawer')).toHaveCount(0);
@@ -155,7 +155,7 @@ for (const [name, makeRun] of [
     expect(asked).toEqual([]);
   });
 
-it('the page is stepped and scrubbed by keyboard; a crash in it forks, and the file of that is the same in Node', async ({
+it('the page can be stepped and scrubbed by keyboard, and a fork saved from it replays the same in Node', async ({
   lab,
   page,
   context,
@@ -197,7 +197,7 @@ it('the page is stepped and scrubbed by keyboard; a crash in it forks, and the f
   expect(asked).toEqual([]);
 });
 
-it('a slide shows stage and time, and the whole page when it is asked for', async ({ lab, page, context, files }) => {
+it('embed mode shows only the stage and timeline until the full page is requested', async ({ lab, page, context, files }) => {
   await offline(context);
   await page.setViewportSize({ width: 960, height: 540 });
   await page.goto(await files.page(lesson(), { event: 300, embed: true }));
@@ -213,7 +213,7 @@ it('a slide shows stage and time, and the whole page when it is asked for', asyn
   await expect.poll(() => page.evaluate(() => location.hash)).toMatch(/event=0$/);
 });
 
-it('a page makes pages: the served one, the one that it made, and so on', { tag: '@soak' }, async ({ lab, page, context, files }) => {
+it('a standalone page can export further standalone pages', { tag: '@soak' }, async ({ lab, page, context, files }) => {
   await lab.open();
   await lab.pause();
   const { event, digest } = await lab.digest();
@@ -227,11 +227,11 @@ it('a page makes pages: the served one, the one that it made, and so on', { tag:
     expect(await lab.digest()).toMatchObject({ event, digest });
     made.push(await make());
   }
-  // The first is the build's text, the others the browser's; from then on it is the same to the byte.
+  // The first page has the build's markup and later ones the browser's serialization, which is then byte-stable.
   expect(made[2] === made[1]).toBe(true);
 });
 
-it('nothing gets out of a page, and no script but its own runs in it', async ({ page, baseURL, files }) => {
+it('the page blocks network requests and injected scripts', async ({ page, baseURL, files }) => {
   await page.goto(await files.page(random()));
   await page.waitForFunction(() => Boolean(window.synod?.frame()));
   const tried = await page.evaluate(async (address) => {
@@ -255,7 +255,7 @@ it('nothing gets out of a page, and no script but its own runs in it', async ({ 
   expect(tried).toEqual(['refused', 'refused', 'false']);
 });
 
-it('a page without a run is the laboratory all the same; one whose run is damaged says so', async ({ lab, page, context, files }) => {
+it('a page without a run still works, and a page with a damaged run shows a notice', async ({ lab, page, context, files }) => {
   await offline(context);
   await page.goto(pathToFileURL(TEMPLATE).href);
   await lab.ready();

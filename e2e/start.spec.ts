@@ -1,9 +1,9 @@
-// The first minute: the page begins with something worth seeing, and nothing stands in its way.
+// The first-visit experience and the initial load size.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test, textOn } from './lab.ts';
 
-test('the cluster moves by itself when the page is loaded', async ({ lab }) => {
+test('the cluster plays automatically on load', async ({ lab }) => {
   await lab.open();
   const first = await lab.frame();
   await expect.poll(async () => (await lab.frame()).at).toBeGreaterThan(first.at);
@@ -22,7 +22,7 @@ test('the first screen shows a playing cluster, one thing to try, and nothing mo
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(event);
 });
 
-test('the first world shows the leader gone, another elected, and the gap filled, if one only watches', async ({ lab, page }) => {
+test('the default world elects a new leader and fills the gap without any input', async ({ lab, page }) => {
   await lab.open();
   await expect(async () => {
     await page.keyboard.press('h');
@@ -33,7 +33,7 @@ test('the first world shows the leader gone, another elected, and the gap filled
   await expect(lab.cell(0, 8)).toHaveText('∅');
 });
 
-test('title and address name the moment shown, and the address leads back to it', async ({ lab, page }) => {
+test('the title and URL reflect the current event, and the URL seeks back to it', async ({ lab, page }) => {
   await lab.open();
   await lab.pause();
   await page.keyboard.press('Shift+h');
@@ -50,7 +50,7 @@ test('title and address name the moment shown, and the address leads back to it'
   await expect.poll(async () => (await lab.frame()).event).toBe(event);
 });
 
-test('a browser that is too old gets a sentence', async ({ page }) => {
+test('an unsupported browser shows an explanation', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'DecompressionStream'));
   await page.goto('.');
   await expect(page.locator('body')).toHaveText(
@@ -58,7 +58,7 @@ test('a browser that is too old gets a sentence', async ({ page }) => {
   );
 });
 
-test('what the page names to be loaded first has at most 200 kB, compressed', { tag: '@smoke' }, () => {
+test('the initial load is at most 200 kB gzipped', { tag: '@smoke' }, () => {
   const built = new URL('../dist/', import.meta.url);
   const page = readFileSync(new URL('index.html', built), 'utf8');
   const named = [...page.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.(?:js|css))"/g)].map((m) => m[1]!);

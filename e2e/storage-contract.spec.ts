@@ -1,4 +1,4 @@
-// The storage contract suite and the forced losses of the store, on this browser's own IndexedDB, files, locks and cache; served from the sources.
+// Runs the storage contract and data-loss suites from source, against the browser's real IndexedDB, files, locks and cache.
 import { expect, test } from '@playwright/test';
 import { DEV_PORT } from './playwright-config.ts';
 import type {} from './storage-contract.ts';

@@ -1,4 +1,4 @@
-// The page of the storage contract: starts a worker that runs the suite on the real IndexedDB and the real files, and shows what came of it.
+// Test page that runs the storage contract suite in a worker and displays the results.
 import type { SuiteResult } from './storage-suite.ts';
 
 declare global {

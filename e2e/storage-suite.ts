@@ -1,4 +1,5 @@
-// The storage contract suite and the forced losses, in a worker of a real browser: IndexedDB, files with synchronous access handles, Cache API. Each case has names of its own, which are deleted afterwards.
+// Worker that runs the storage contract and data-loss cases against real IndexedDB, synchronous file access handles and the Cache API. Each
+// case uses its own storage name and deletes it afterward.
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { indexedDbSubject } from '../src/runtime/storage/testing/contract-parts.ts';
 import { CONTRACT } from '../src/runtime/storage/testing/contract.ts';
@@ -41,7 +42,7 @@ function expect(found: unknown, expected: unknown, what: string): void {
     throw new Error(`${what}: found ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}`);
 }
 
-/** Opens again: the same run, or further on the same way; its store equals its disks; these notices. */
+/** Reopens the run and asserts that it has the same journal and digest, stored rows that match its disks, and the given notices. */
 async function comesBack(name: string, before: Lab, notices: readonly string[]): Promise<void> {
   const lab = await start(name);
   expect(
@@ -155,7 +156,7 @@ async function cleared(name: string): Promise<void> {
   await Promise.allSettled([deleteDatabase({ name }), deleteSecondCopy({ name }), deleteMarker({ name })]);
 }
 
-/** How fast it is here: for a report, never judged. */
+/** Measures storage throughput. The figures are reported, never asserted. */
 async function figures(): Promise<string[]> {
   const name = 'synod-contract-figures';
   await cleared(name);

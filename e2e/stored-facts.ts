@@ -1,12 +1,15 @@
-// What a journey reads straight from the database, without the app: an independent witness. Functions for `page.evaluate`, each standing alone.
+// Reads the database directly, as a check that is independent of the app. Functions passed to `page.evaluate` must be self-contained.
 
-/** What a node has stored: commands in votes and learned entries, as `session#sequence`, and up to which number a checkpoint holds each session's. */
+/**
+ * Commands that one node has stored: those in votes and learned entries (as `session#sequence`), and each session's highest checkpointed
+ * sequence number.
+ */
 export interface StoredOn {
   readonly commands: readonly string[];
   readonly checkpointed: readonly (readonly [session: number, sequence: number])[];
 }
 
-/** Per node; null where there is no database. */
+/** Returns each node's stored commands, or null if the database is missing or empty. */
 export async function storedCommands(name: string): Promise<readonly StoredOn[] | null> {
   if (!(await indexedDB.databases()).some((d) => d.name === name)) return null;
   const open = (): Promise<IDBDatabase> =>
@@ -15,7 +18,7 @@ export async function storedCommands(name: string): Promise<readonly StoredOn[] 
       opening.onsuccess = () => resolve(opening.result);
       opening.onerror = () => reject(new Error(String(opening.error)));
     });
-  // Once in many kills the browser finds its own files damaged: it says so, and has begun afresh when it is asked again.
+  // After a kill, the browser occasionally finds its files corrupted. The first open then fails, and a retry gets an empty database.
   const db = await open().catch(open);
   if (!db.objectStoreNames.contains('rows')) {
     db.close();
@@ -39,14 +42,14 @@ export async function storedCommands(name: string): Promise<readonly StoredOn[] 
   return rows.length === 0 ? null : nodes.map((n) => ({ commands: [...n.commands], checkpointed: [...n.checkpointed] }));
 }
 
-/** What clients have been told so far. */
+/** The number of commands acknowledged to each client so far. */
 export interface Told {
   readonly session: string;
   readonly event: number;
   readonly clients: readonly { readonly session: number; readonly acknowledged: number }[];
 }
 
-/** As the page shows it now; null while it shows nothing. */
+/** Reads the acknowledgement counts from the current frame. Returns null before the first frame. */
 export function toldSoFar(): Told | null {
   const frame = window.synod?.frame();
   const run = window.synod?.run();
@@ -58,7 +61,7 @@ export function toldSoFar(): Told | null {
   };
 }
 
-/** The commands that were acknowledged and that fewer than `quorum` nodes have stored. A session sends one command after the other. */
+/** Returns acknowledged commands that fewer than `quorum` nodes have stored. Relies on each session sending its commands in sequence. */
 export function missing(told: Told, stored: readonly StoredOn[], quorum: number): readonly string[] {
   const nodes = stored.map((n) => ({ commands: new Set(n.commands), checkpointed: new Map(n.checkpointed) }));
   const has = (node: (typeof nodes)[number], session: number, sequence: number): boolean =>

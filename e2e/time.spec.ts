@@ -1,4 +1,4 @@
-// Time goes both ways: events are stepped over and taken back, the whole run is scrubbed, and coming forward again gives the same to the byte.
+// Stepping and scrubbing in both directions. Returning to an event must give the same digest.
 import { onlyTitle } from '../src/core/history/about.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { makeWorld } from '../src/core/sim/world.ts';
@@ -7,7 +7,7 @@ import { CALM, expect, test } from './lab.ts';
 
 const MANY_EVENTS = 120_000;
 
-/** A long run as a file, made here: it is opened like any other. */
+/** Generates the trace file of a long run in Node. */
 function longRun(): string {
   const opened = openScenario('cluster 5 seed=23 clients=8 think=1ms delay=2ms jitter=1ms sync=1ms loss=1%\nrun 10ms');
   if (!opened.ok) throw new Error(opened.error);
@@ -40,7 +40,7 @@ test('stepping back and coming forward again gives the same digest', { tag: '@sm
   await expect(page.locator('.moment')).toHaveText('now');
 });
 
-test('by message, commit, phase and landmark, forwards and back', async ({ lab, page }) => {
+test('steps by message, commit, phase and landmark, forward and back', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   const sentence = async (): Promise<string> => (await lab.frame()).sentence;
   await lab.button('Step one message').click();
@@ -84,7 +84,7 @@ test('a run of more than 100,000 events is scrubbed from end to end', { tag: '@s
   await page.mouse.down();
   for (const part of [0.6, 0.4, 0.2, 0.1, 0.3]) await page.mouse.move(box.x + box.width * part, middle);
   await page.mouse.up();
-  // The newest place wins, however long the engine takes for those before it.
+  // The latest seek wins, however long earlier ones take.
   const head = async (): Promise<number> => ((await page.locator('.track-head').boundingBox())!.x - box.x) / box.width;
   await expect.poll(head).toBeCloseTo(0.3, 1);
   await lab.settled();

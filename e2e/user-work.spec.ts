@@ -6,7 +6,7 @@ import { dropFiles } from './drop-files.ts';
 import { expect, Lab, test } from './lab.ts';
 import { begin, pass } from './lesson-hands.ts';
 
-/** It has a mistake, so it opens in the editor. */
+/** The lesson has a deliberate mistake, so that it opens in the editor. */
 const lessonText = (words: string): string => `# Quorums\n\n## One\n\n${words}\n\n\`\`\`\ncluster 3\nrun until leder\n\`\`\`\n`;
 const editorOf = ({ page }: Lab): Locator => page.getByRole('textbox', { name: 'The lesson’s text' });
 
@@ -49,7 +49,7 @@ test(
   },
 );
 
-test('restarting a lesson keeps a run with notes, and the answers can be brought back', async ({ lab }) => {
+test('restarting a lesson keeps a run with notes, and clearing the answers can be undone', async ({ lab }) => {
   const lesson = courseLesson('one-log');
   const player = await begin(lab, lesson);
   await pass(player, lesson, 0, true);

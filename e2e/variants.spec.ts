@@ -1,8 +1,8 @@
-// The variants of Multi-Paxos in the page: a witness on its card, a transfer from a node's menu, and a warning before unsafe quorums.
+// Multi-Paxos variants in the app: witnesses, leadership transfer, and the warning for unsafe quorums.
 import { Hands } from './hands.ts';
 import { expect, test } from './lab.ts';
 
-test('the lead is transferred from the menu, and quorums that do not intersect are called broken', async ({ lab }) => {
+test('leadership is transferred from the menu, and non-intersecting quorums are flagged as broken', async ({ lab }) => {
   const hands = new Hands(lab);
   await lab.openWorld('title A witness\ncluster 3 seed=3 witnesses=1\ntimeout n1\nrun until acknowledged 4');
   await expect(lab.card(3)).toHaveAccessibleName(/n3, witness/);

@@ -1,21 +1,21 @@
-// The page in Firefox or WebKit. WebDriver waits for nothing, so the waiting that Playwright does in Chromium is done here.
+// WebDriver does not auto-wait, so this file provides the waiting that Playwright does in Chromium.
 import { randomUUID } from 'node:crypto';
 import { expect } from '@playwright/test';
 import { Key, type WebDriver } from 'selenium-webdriver';
 import { CALM } from './lab.ts';
 
-/** Like `expect.poll`, but it also asks again after an error: a page that comes or goes, an element that is not there yet. */
+/** Like `expect.poll`, but also retries after an error, such as during navigation or before an element exists. */
 export const eventually = (read: () => Promise<unknown>, message?: string) =>
   expect.poll(() => read().catch((error: unknown) => error), message);
 
-/** Through the middle of an element, from left to right. */
+/** The horizontal line through an element's center. */
 interface Line {
   readonly x: number;
   readonly y: number;
   readonly width: number;
 }
 
-/** The page as a person has it, and its state as values (window.synod). */
+/** Page object for the Firefox and WebKit tests. */
 export class Visit {
   readonly #driver: WebDriver;
   readonly #app: string;
@@ -30,12 +30,12 @@ export class Visit {
     await this.#ready();
   }
 
-  /** To another page; another fragment alone loads none. */
+  /** Loads another document. A change to only the URL fragment does not count as a load. */
   goTo(address: string): Promise<void> {
     return this.#navigate(() => this.#driver.get(address));
   }
 
-  /** To a page of the same server that is not Synod. */
+  /** Navigates away to a plain text file on the same server. */
   leave(): Promise<void> {
     return this.goTo(`${this.#app}licences.txt`);
   }
@@ -50,7 +50,7 @@ export class Visit {
     await this.#ready();
   }
 
-  /** A driver may answer before the old page is gone. So that page gets a mark, and a page without the mark is waited for. */
+  /** The driver may return before the old page unloads, so mark that page and wait for an unmarked one. */
   async #navigate(go: () => Promise<void>): Promise<void> {
     const mark = randomUUID();
     await eventually(() => this.evaluate((m) => Reflect.set(document, m, true), mark)).toBe(true);
@@ -63,7 +63,7 @@ export class Visit {
     await eventually(() => this.evaluate(() => window.synod.ready()), 'the page has started').toBe(true);
   }
 
-  /** In the page, with a value and for a value that can be written as JSON. */
+  /** Runs a function in the page. Its argument and result must be JSON-serializable. */
   async evaluate<R, A = null>(act: (argument: A) => R | Promise<R>, argument?: A): Promise<R> {
     const script = `return Promise.resolve((${act.toString()})(${JSON.stringify(argument ?? null)})).then((r) => JSON.stringify(r ?? null))`;
     return JSON.parse((await this.#driver.executeScript(script)) as string) as R;
@@ -81,14 +81,14 @@ export class Visit {
     await keys.perform();
   }
 
-  /** Presses there, goes there, lets go: by shares of the element's width. */
+  /** Drags across an element. `from` and `to` are fractions of its width. */
   async drag(selector: string, from = 0.5, to = from): Promise<void> {
     const { x, y, width } = await this.#pressable(selector);
     const at = (share: number) => ({ x: Math.round(x + width * share), y, duration: 0 });
     await this.#driver.actions().move(at(from)).press().move(at(to)).release().perform();
   }
 
-  /** Where the element is, once it is enabled, not covered, and at the same place in two frames. */
+  /** Waits until the element is enabled, uncovered and stationary for two frames, then returns its position. */
   async #pressable(selector: string): Promise<Line> {
     const find = async (s: string): Promise<Line | null> => {
       const element = document.querySelector(s)!;
@@ -115,7 +115,7 @@ export class Visit {
     return this.drag(selector);
   }
 
-  /** A calm cluster whose first leader is n1, standing still. */
+  /** Opens `CALM_SCENARIO`, paused. */
   async calm(): Promise<void> {
     await this.evaluate(async (text) => {
       await window.synod.openScenario('A calm cluster', text);
@@ -131,10 +131,10 @@ export class Visit {
     });
   }
 
-  /** The engine stands at that moment, and the page shows it. */
+  /** Waits until the engine is paused at the given state and the page shows it. */
   async shows(moment: { readonly digest: string; readonly event: number }): Promise<void> {
     await eventually(() => this.digest()).toEqual(moment);
-    // Keys act on what is drawn.
+    // Shortcuts act on the displayed frame.
     const drawn = () => [window.synod.playing(), document.querySelector('.track')!.getAttribute('aria-valuenow')];
     await eventually(() => this.evaluate(drawn)).toEqual([false, String(moment.event)]);
   }

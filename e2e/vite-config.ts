@@ -1,4 +1,5 @@
-// The server of the test pages that run from source. Vite's usual one reloads every open page when it meets a new library or a file changes.
+// Dev server for the test pages that run from source. The default configuration would reload open pages when Vite discovers a dependency or
+// a file changes.
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 

@@ -1,8 +1,8 @@
-// Whatever a stored run does when it is opened, there is a way out: the run as a file, a new one, another try.
+// If a stored run fails to open, the user can save it as a file, start a new run, or retry.
 import type { Page } from '@playwright/test';
 import { CALM, expect, test } from './lab.ts';
 
-/** As long as it is so, the engine hears nothing of its start. */
+/** Returns a toggle. While it is on, `start` messages to the engine are dropped. */
 async function deafenEngine(page: Page): Promise<(deaf: boolean) => Promise<void>> {
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage;
@@ -14,7 +14,7 @@ async function deafenEngine(page: Page): Promise<(deaf: boolean) => Promise<void
   return (deaf) => page.evaluate((yes) => sessionStorage.setItem('deaf', yes ? 'yes' : 'no'), deaf);
 }
 
-test('a run that does not open is saved as a file, a new one begins, and the file opens as the same run', async ({ lab, page }, info) => {
+test('a run that fails to open can be saved and replaced, and its file opens as the same run', async ({ lab, page }, info) => {
   const deafen = await deafenEngine(page);
   await lab.openWorld(CALM);
   await page.keyboard.press('x');
@@ -41,7 +41,7 @@ test('a run that does not open is saved as a file, a new one begins, and the fil
   await expect.poll(async () => (await lab.digest()).digest).toBe(before.digest);
 });
 
-test('trying again opens the run as soon as it can be opened', async ({ lab, page }) => {
+test('retrying opens the run once the engine responds', async ({ lab, page }) => {
   const deafen = await deafenEngine(page);
   await lab.openWorld(CALM);
   const before = await lab.digest();

@@ -1,7 +1,7 @@
-// What if: a crash of the leader, told again with another setting; both clusters under one time; the address opens the same comparison again.
+// Replays a leader crash with a different setting and compares both runs on one timeline.
 import { CALM, expect, test } from './lab.ts';
 
-test('the same story with a window of one, side by side; opened again by its address', async ({ lab, page }) => {
+test('the same actions replay with a window of one, side by side, and the URL reopens the comparison', async ({ lab, page }) => {
   await lab.openWorld(CALM);
   await lab.until('in flight 1 Accept');
   await page.keyboard.press('x');
@@ -26,7 +26,7 @@ test('the same story with a window of one, side by side; opened again by its add
 
   const verdict = dialog.locator('.what-if-lead');
   const time = dialog.getByTestId('time-of-both');
-  await test.step('both clusters stand at the first difference, and move together', async () => {
+  await test.step('both clusters start at the first difference and move together', async () => {
     await expect(verdict).toHaveText(/\.$/);
     await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
     const before = await time.textContent();
@@ -41,14 +41,14 @@ test('the same story with a window of one, side by side; opened again by its add
     await dialog.getByRole('button', { name: 'Pause both' }).click();
   });
 
-  await test.step('its address opens it again', async () => {
+  await test.step('reloading the URL reopens the comparison', async () => {
     const said = await verdict.textContent();
     await expect(page).toHaveURL(/what-if=window/);
     await page.reload();
     await expect(verdict).toHaveText(said!);
   });
 
-  await test.step('the other run goes on as one of its own', async () => {
+  await test.step('the other run can be opened separately', async () => {
     await dialog.getByRole('button', { name: 'Open the other run' }).click();
     await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster – what if');
     expect((await lab.frame()).config.window).toBe(1);

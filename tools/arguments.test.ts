@@ -51,7 +51,7 @@ describe('the CLI', () => {
     expect(read('move -old-run -o -old-run')).toMatchObject({ files: ['-old-run'], out: '-old-run' });
   });
 
-  it('reads any arguments or rejects them with a sentence', () => {
+  it('parses any arguments or rejects them with an error message', () => {
     const option = fc.constantFrom(...COMMAND_NAMES.flatMap((name) => COMMANDS[name].options), '-o', '-', '--', '');
     const arg = fc.tuple(option, fc.oneof(fc.constantFrom('', '=', '=3'), fc.string({ maxLength: 4 }))).map((parts) => parts.join(''));
     fc.assert(

@@ -1,4 +1,4 @@
-// The bench of the whole page: the built app plays a busy cluster at 100×, with its store on a real disk.
+// Whole-page benchmark: the built app plays a busy cluster at 100× with its storage on a real disk.
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
@@ -13,12 +13,12 @@ import type { Figure } from './bench-sections.ts';
 import { findBrowser } from './browser.mjs';
 import { serveFolder } from '../src/cli/static-server.mjs';
 
-/** The clients think for so long that 100× is about 85,000 events a second. */
+/** The think time is chosen so that 100× is about 85,000 events per second. */
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
 const ROUND_MILLIS = 3_000;
 
-/** Measures the page, or says why not. */
+/** Benchmarks the page, or returns the reason that it cannot. */
 export async function inApp(rounds: number): Promise<InBrowser> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { why: 'No Chromium or Chrome was found: the page was not measured.' };
@@ -47,7 +47,7 @@ async function play(page: Page, rounds: number): Promise<Figure[]> {
   await page.waitForFunction(() => window.synod?.ready());
   await page.evaluate((text) => window.synod.openScenario('A busy cluster', text), SCENARIO);
   await page.evaluate((speed) => window.synod.play(speed), SPEED);
-  await page.evaluate(watch, ROUND_MILLIS); // to warm up
+  await page.evaluate(watch, ROUND_MILLIS); // warm-up
   const millis = rounds * ROUND_MILLIS;
   const { speed, events, frames, changed } = await page.evaluate(watch, millis);
   return [
@@ -58,7 +58,7 @@ async function play(page: Page, rounds: number): Promise<Figure[]> {
   ];
 }
 
-/** Runs in the page. Each figure is for one second of real time. */
+/** Runs in the page. All results are per second of wall-clock time. */
 async function watch(millis: number): Promise<Record<'speed' | 'events' | 'frames' | 'changed', number>> {
   const clock = document.querySelector('[data-testid="time"]')!;
   const [first, began] = [window.synod.frame()!, performance.now()];

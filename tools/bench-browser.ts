@@ -1,5 +1,5 @@
-// The bench's other half: builds the engine's worker and the bench's own, serves them, and drives both in a Chromium. With IndexedDB and without:
-// events a second at full speed, and seeks as the page asks for them. No browser there: said in a sentence.
+// Browser benchmark: builds and serves the engine and benchmark workers, and drives them in Chromium. Measures throughput and seek latency
+// with and without IndexedDB.
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -15,7 +15,7 @@ import { CONFIG, seekFigures, type Figure, type Measure } from './bench-sections
 
 export type InBrowser = { readonly name: string; readonly figures: readonly Figure[] } | { readonly why: string };
 
-/** In the page. */
+/** Global defined in the page by bench-page.ts. */
 declare const bench: BenchPage;
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -27,7 +27,7 @@ const ENTRIES = {
 };
 const SEEKS = 300;
 
-/** Measures in a worker of a browser, or says why not. */
+/** Runs the benchmark in a browser worker, or returns the reason that it cannot. */
 export async function inBrowser(measure: Measure & { readonly long: number }): Promise<InBrowser> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { why: 'No Chromium or Chrome was found: the worker and IndexedDB were not measured.' };
@@ -59,7 +59,7 @@ const buildInto = (outDir: string): Promise<unknown> =>
     },
   });
 
-// The headers give the page a finer clock.
+// Cross-origin isolation gives the page a higher-resolution clock.
 function serve(folder: string): Promise<Server> {
   const headers = { 'cross-origin-opener-policy': 'same-origin', 'cross-origin-embedder-policy': 'require-corp' };
   const server = createServer((request, response) => {
@@ -85,7 +85,7 @@ async function drive(executablePath: string, url: string, measure: Measure & { r
     await page.waitForFunction(() => 'bench' in globalThis);
     const asked = { rounds: Math.min(measure.rounds + 1, 8), seeks: SEEKS, config: CONFIG };
     const [alone, inMemory, inStore]: [Figure[][], EngineRun[], EngineRun[]] = [[], [], []];
-    // They take turns, so that a slow moment of the machine does not decide a ratio.
+    // Interleave the variants, so that a temporary slowdown does not skew a ratio.
     for (let turn = 0; turn < Math.ceil(measure.rounds / 2); turn++) {
       alone.push(await page.evaluate((m) => bench.sections(m), { events: measure.events, rounds: measure.rounds }));
       inMemory.push(await page.evaluate((a) => bench.engine('unstored.js', a.rounds, a.seeks, a.config), asked));
@@ -107,7 +107,7 @@ async function drive(executablePath: string, url: string, measure: Measure & { r
 const nanosAlone = (figures: readonly Figure[]): number => figures.find((f) => f.name === 'world, checks and history')!.value;
 const nanosOf = (run: EngineRun): number => Math.min(...run.rounds.map((r) => (r.millis * 1e6) / r.events));
 
-/** What hosting the engine costs, and what storing costs. */
+/** The overhead of hosting the engine in its worker, and of storage. */
 function besides(stored: EngineRun, unstored: EngineRun, figures: readonly Figure[]): Figure[] {
   const whole = nanosAlone(figures);
   const [hosted, kept] = [whole / nanosOf(unstored), nanosOf(unstored) / nanosOf(stored)];

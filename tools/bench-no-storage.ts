@@ -1,3 +1,3 @@
-// Takes IndexedDB and the second copy away from a worker before the engine looks for them. For the bench.
+// For benchmarks: hides IndexedDB and the backup journal's storage from a worker before the engine looks for them.
 Object.defineProperty(globalThis, 'indexedDB', { value: undefined });
 Object.defineProperty(globalThis.navigator, 'storage', { value: undefined });

@@ -1,8 +1,8 @@
-// The bench's page: starts the workers and talks to them as the page of the app does; called from outside by tools/bench-browser.ts.
+// Benchmark page: starts the workers and talks to them as the app does. Driven by tools/bench-browser.ts.
 import type { Config } from '../src/core/sim/config.ts';
 import type { Figure, Measure } from './bench-sections.ts';
 
-/** What the engine's worker did: of every round the events and milliseconds, then the seeks. */
+/** Engine worker timings: the events and milliseconds of each round, and the duration of each seek. */
 export interface EngineRun {
   readonly kind: string;
   readonly rounds: readonly { readonly events: number; readonly millis: number }[];
@@ -10,12 +10,12 @@ export interface EngineRun {
   readonly tip: number;
 }
 
-/** A long run that was left, and opened again. */
+/** Timings for reopening a long stored run. */
 export interface Reopened {
   readonly events: number;
-  /** Until the engine has answered that the run is there. */
+  /** Time until the engine reports that the run is open. */
   readonly millis: number;
-  /** The first moment sought in its past, in the middle. */
+  /** Duration of the first seek, to the middle of the run. */
   readonly seekMillis: number;
   readonly same: boolean;
 }
@@ -56,7 +56,8 @@ function talkTo(worker: Worker, seen: Seen): Ask {
   return ask;
 }
 
-// At full speed: a wait for what never comes, which ends after 100,000 events and is safe on disk when it is answered.
+// Runs at full speed by waiting for a condition that never holds. Each request ends after 100,000 events, and is answered once they are
+// durable.
 async function engine(script: string, rounds: number, seeks: number, config: Config): Promise<EngineRun> {
   const worker = new Worker(script, { type: 'module' });
   const seen: Seen = { run: null };
@@ -96,7 +97,7 @@ async function reopen(script: string, events: number, config: Config): Promise<R
   const began = performance.now();
   const second = new Worker(script, { type: 'module' });
   const again = talkTo(second, { run: null });
-  // A tab that is closed leaves word of it, so that nobody asks whether it is still there.
+  // Report the old tab as closed, as a real tab would, so that the engine does not probe it.
   await again('start', { ...start, left: [seen.run!.token] });
   const millis = performance.now() - began;
   const same = JSON.stringify(await again('digest')) === before;

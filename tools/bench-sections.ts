@@ -1,5 +1,5 @@
-// What the bench measures, wherever it runs: a bare heap loop, the world, the world with checks, and both with history, in turns; and seeks. For
-// Node and for a worker of the browser alike: only the platform's clock is used, nothing of files or pages.
+// Benchmark cases: a bare heap loop, the world, the world with checks, and with history, plus seeks and the explorer. Uses only the
+// platform clock, so it runs both in Node and in a browser worker.
 import { Heap } from '../src/base/heap.ts';
 import { below, makeStream } from '../src/base/prng.ts';
 import { NO_FAULTS } from '../src/core/search/bounds.ts';
@@ -12,7 +12,7 @@ import { DEFAULT_CONFIG, type Config } from '../src/core/sim/config.ts';
 import type { Agenda, Scheduled } from '../src/core/sim/agenda.ts';
 import { makeWorld } from '../src/core/sim/world.ts';
 
-/** The run that is measured: the default cluster under a load that keeps its window busy. */
+/** The benchmarked cluster: the default config under a load that keeps its window busy. */
 export const CONFIG: Config = { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 2_000, lossPpm: 1_000 };
 
 export interface Measure {
@@ -20,17 +20,17 @@ export interface Measure {
   readonly rounds: number;
 }
 
-/** What the engine is designed for. `value` is filled in by the measurement. */
+/** One benchmark measurement, with an optional design target. */
 export interface Figure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** The design's bound, and whether it holds; absent where there is none. */
+  /** The design target, if any. `holds` says whether it was met. */
   readonly aim?: string;
   readonly holds?: boolean;
 }
 
-// Nanoseconds an event, by section; the sections take turns, so that a slow moment of the machine hits all alike.
+// Each section is measured in nanoseconds per event. Sections are interleaved, so that a temporary slowdown affects them equally.
 const SECTIONS: readonly (readonly [string, (events: number) => void])[] = [
   ['bare heap loop', bareHeap],
   ['world', worldAlone],
@@ -40,7 +40,7 @@ const SECTIONS: readonly (readonly [string, (events: number) => void])[] = [
 
 export function perEvent({ events, rounds }: Measure): Figure[] {
   const nanos = SECTIONS.map(() => [] as number[]);
-  for (const [, run] of SECTIONS) run(Math.min(events, 20_000)); // warm
+  for (const [, run] of SECTIONS) run(Math.min(events, 20_000)); // warm-up
   for (let round = 0; round < rounds; round++)
     SECTIONS.forEach(([, run], i) => {
       planOf(events);
@@ -70,14 +70,14 @@ export function perEvent({ events, rounds }: Measure): Figure[] {
   ];
 }
 
-/** Two candidates and two commands: more orders than are tried here. */
+/** Two candidates and two commands give more interleavings than the benchmark explores. */
 const DUEL = `cluster 3 clients=0 window=1 alpha=1
 timeout n1
 timeout n3
 command x=1 to n1
 command x=2 to n3`;
 
-/** What a state costs the explorer: each is told from all before it, and everything that may happen next in it is tried. */
+/** Measures explorer states per second, including deduplication and trying every successor. */
 export function exploring({ events: states, rounds }: Measure): Figure[] {
   const opened = openScenario(DUEL);
   if (!opened.ok) throw new Error(opened.error);
@@ -94,15 +94,15 @@ export function exploring({ events: states, rounds }: Measure): Figure[] {
   return [{ name: 'explorer, states a second', value: best, unit: 'states/s' }];
 }
 
-/** What a run put into its queue, and at which event: the plan of the bare loop. */
+/** The items that a real run queued, and when. The bare heap loop replays them. */
 interface Plan {
   readonly scheduled: readonly Scheduled[];
-  /** Up to which of them had been scheduled when event i was over. */
+  /** `upTo[i]` is the number of items scheduled by the end of event i. */
   readonly upTo: readonly number[];
 }
 const plans = new Map<number, Plan>();
 
-// The queue of a real run, listened to.
+// Records the event queue of a real run. Cached by event count.
 function planOf(events: number): Plan {
   const known = plans.get(events);
   if (known !== undefined) return known;
@@ -123,7 +123,7 @@ function planOf(events: number): Plan {
   return plans.get(events)!;
 }
 
-// The same events, made anew, pushed when the run pushed them and popped in order: what no simulation can do without.
+// Baseline that any simulation must pay: allocates the same events, pushes them when the run did, and pops them in order.
 function bareHeap(events: number): void {
   const { scheduled, upTo } = planOf(events);
   const heap = new Heap<Scheduled>();
@@ -168,7 +168,7 @@ function withHistory(events: number): void {
   for (let i = 0; i < events; i++) timeline.forward();
 }
 
-/** The plans are not the run's memory. */
+/** Frees the recorded queues, so that they do not count toward a run's memory. */
 export const forgetPlans = (): void => plans.clear();
 
 /** Seeks to random events, as the scrubber does, each followed by one step. */
@@ -193,7 +193,7 @@ export function seeksIn(timeline: Timeline, length: string, seeks: number): Figu
   return seekFigures(`seek in ${length}`, took);
 }
 
-/** Of so many milliseconds each. */
+/** Computes the p50 and p95 of seek durations given in milliseconds. */
 export function seekFigures(name: string, millis: readonly number[]): Figure[] {
   const took = [...millis].sort((a, b) => a - b);
   const seeks = took.length;

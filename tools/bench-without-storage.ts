@@ -1,3 +1,3 @@
-// The engine's worker in a browser that keeps nothing (private windows are so): for the bench, to tell what IndexedDB costs.
+// The engine worker without persistent storage, as in a private window. Benchmarks use it to isolate the cost of IndexedDB.
 import './bench-no-storage.ts';
 import '../src/app/engine-worker.ts';

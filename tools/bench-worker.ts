@@ -1,4 +1,4 @@
-// The bench inside a worker of the browser: the same sections as in Node, on message; the figures go back. Nothing else.
+// Runs the same benchmark cases as in Node inside a browser worker, and posts the results back.
 import { exploring, perEvent, seeking, type Measure } from './bench-sections.ts';
 
 const scope = globalThis as unknown as {

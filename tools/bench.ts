@@ -1,7 +1,7 @@
-// npm run bench: what an event costs, in Node and in a worker of a browser, beside a bare heap loop of as many event objects in the same run,
-// so that the figures are ratios and hold on any machine. Sections take turns, several rounds each; the best round is told, the others were
-// disturbed. --long is the length of the run that is left and opened again, in events. --json for machines, --quick for a glance, --node to leave the browser out,
-// --page for the whole page at 100× and nothing else.
+// npm run bench: measures the cost per event in Node and in a browser worker. Results are ratios to a bare heap loop over the same events,
+// so they are comparable across machines. Sections are interleaved over several rounds, and the best round is reported.
+// --long: events in the run that is closed and reopened. --json: machine-readable output. --quick: shorter runs. --node: skip the browser.
+// --page: only the whole page at 100×.
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Timeline } from '../src/core/history/timeline.ts';
@@ -17,7 +17,7 @@ interface Options {
   readonly rounds: number;
   readonly long: number;
   readonly json: boolean;
-  /** Without the browser. */
+  /** Skip the browser benchmarks. */
   readonly nodeOnly: boolean;
   readonly pageOnly: boolean;
 }
@@ -58,7 +58,7 @@ function readOptions(args: readonly string[]): Options {
   return options;
 }
 
-/** Whether late events cost more than early ones: the last tenth of a run ten times as long, beside its second tenth. */
+/** Checks that late events cost no more than early ones, by comparing late and early tenths of a run ten times as long. */
 function flatness({ events }: Options): Figure[] {
   forgetPlans();
   const timeline = new Timeline({ config: CONFIG });
@@ -79,7 +79,7 @@ function flatness({ events }: Options): Figure[] {
   ];
 }
 
-// What is measured is what a run keeps, not what it has thrown away.
+// Forces a collection, so that the heap size reflects only retained memory.
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   const gc = runInNewContext('gc') as () => void;

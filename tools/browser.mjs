@@ -1,16 +1,16 @@
-// A Chromium for the journeys, on any machine: what a variable names, Playwright's own, the system's, and otherwise one that is installed now.
-// Each failure is said in a sentence.
+// Locates a Chromium for the end-to-end tests. Tries the environment variable, Playwright's browser and the system's, and installs one as a
+// last resort.
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { run } from './setup.mjs';
 
-/** Names the browser to use; a wrong path is an error. */
+/** Environment variable with the browser's path. An invalid path is an error. */
 export const VARIABLE = 'SYNOD_BROWSER';
-// The one without windows first: it draws no toolbar for each page, and the journeys take a quarter less time.
+// Prefer the headless shell: it draws no toolbar for each page, which cuts test time by a quarter.
 const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
 const PLACES = ['/Applications/Google Chrome.app/Contents/MacOS/Google Chrome', '/Applications/Chromium.app/Contents/MacOS/Chromium'];
 
-/** A browser that is there already, or null. @throws Error where the variable names none. */
+/** Returns the path of an installed browser, or null. @throws Error if the environment variable names a missing file. */
 export async function findBrowser() {
   const named = process.env[VARIABLE];
   if (named) {
@@ -20,7 +20,7 @@ export async function findBrowser() {
   return (await playwrights()) ?? onPath() ?? PLACES.find((p) => existsSync(p)) ?? null;
 }
 
-/** A browser, installed where none is there. Ends the process with a sentence where that fails. */
+/** Returns the path of a browser, installing one if needed. Exits the process with a message on failure. */
 export async function requireBrowser() {
   const found = await findBrowser();
   if (found !== null) return found;
@@ -64,7 +64,7 @@ async function byApt() {
   return onPath();
 }
 
-/** Debian's packages, where that is allowed. */
+/** Installs Debian packages. Does nothing unless running as root on a system with apt-get. */
 export function aptInstall(packages) {
   if (process.platform !== 'linux' || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };

@@ -1,5 +1,5 @@
-// npm run freeze: builds today's engine into one file, which opens its runs for ever, whatever later engines do. Done last before ENGINE_VERSION is
-// raised, and again whenever the engine of that version was put right without changing a run.
+// npm run freeze: bundles the current engine into one file, so that its runs stay openable whatever later engines change. Run it just
+// before raising ENGINE_VERSION, and again after any fix to that version that does not change a run.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';

@@ -1,5 +1,6 @@
-// npm run fuzz: runs seeds of random worlds with random faults under the checks and demands that every request be answered in the end.
-// Exit 0: nothing found. 1: something found, printed with seed, event, invariant, explanation and the facts. 2: not understood.
+// npm run fuzz: runs random worlds with random faults under the checks, and requires that every request is eventually answered.
+// Exit codes: 0 if nothing is found, 1 if a failure is found (printed with its seed, event, invariant, explanation and facts), 2 for a
+// usage error.
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -43,7 +44,7 @@ interface Options {
   readonly jobs: number;
   readonly maxEvents: number;
   readonly all: boolean;
-  /** Null: until all seeds are run. */
+  /** Time limit. Null runs all seeds. */
   readonly minutes: number | null;
   readonly minimize: boolean;
   readonly progress: boolean;
@@ -103,7 +104,7 @@ function readOptions(args: readonly string[]): Options {
   return o;
 }
 
-// Job i runs the seeds first + i, first + i + jobs, …; when one finds something, the others go on only to the seeds below it.
+// Job i runs seeds first + i, first + i + jobs, and so on. Once a job finds a failure, the others run only lower seeds.
 function runJobs(options: Options): Promise<Tally> {
   const tallies = Array.from({ length: options.jobs }, emptyTally);
   const began = Date.now();
@@ -141,7 +142,7 @@ function asJob(): void {
   });
 }
 
-// A few seeds at a time, so that a limit from the other jobs is heard.
+// Runs seeds in small batches, so that limit messages can be received between them.
 function runSlice(options: Options, job: number, from: number, tally: Tally, limit: () => number): void {
   let seed = from;
   for (
@@ -158,7 +159,7 @@ function runSlice(options: Options, job: number, from: number, tally: Tally, lim
 function runOne(tally: Tally, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
   if (protocol !== 'both') return countOutcome(tally, runSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
   for (const outcome of runSeedOnBoth(seed, maxEvents)) countOutcome(tally, outcome, false);
-  tally.seeds--; // two runs of one seed
+  tally.seeds--; // the two runs count as one seed
 }
 
 const protocolsOf = ({ protocol }: Options): readonly ProtocolName[] => (protocol === 'both' ? ['multi-paxos', 'raft'] : [protocol]);
@@ -201,7 +202,7 @@ function finish(options: Options, t: Tally): void {
   if (options.minimize && scenario !== null) process.stdout.write(`\n${scenario}`);
 }
 
-// As a person would read it, or, in words, why that cannot be.
+// Formats a finding as a scenario, or as a comment that explains why it cannot be one.
 function asScenario(o: Outcome, small: Found): string {
   const written = toScenario(small, foundTitle(small, o.seed));
   return written.ok ? written.value : `# No scenario: ${written.error}\n`;
@@ -241,9 +242,9 @@ function inWords(options: Options, t: Tally, smallInputs: number | null, smallEv
   return lines.join('\n');
 }
 
-// The corners that the search came to, the seldom ones first.
+// Lists the coverage points with their hit counts, rarest first.
 function coverageLines(t: Tally, options: Options): string[] {
-  if (Object.keys(t.coverage).length === 0) return []; // a search that counts none
+  if (Object.keys(t.coverage).length === 0) return []; // this search mode records no coverage
   const counted = protocolsOf(options).flatMap((protocol) => marksByCount(t, protocol));
   const never = counted.filter(([, n]) => n === 0).length;
   return [

@@ -160,6 +160,6 @@ it.each([{}, { proseWrap: 'always', printWidth: 40, tabWidth: 4 }, { proseWrap: 
   },
 );
 
-it('reads a lesson saved with terminal colours', () => {
+it('reads a lesson saved with terminal colors', () => {
   expect(textFrom(LESSON.replace(/^#.*/gm, '\u001b[1m$&\u001b[0m'), 'lesson.md')).toEqual({ ok: true, value: LESSON });
 });

@@ -1,6 +1,6 @@
-// npm run measure: the figures that arguments are about, each measured on the real engine in virtual time: messages and round trips per command,
-// what churn costs, throughput and latency by disk and sync policy and what a crash then costs, the pause of a change of members, recovery
-// with and without checkpoints. Deterministic: the same tables on every machine.
+// npm run measure: prints tables measured on the real engine in virtual time, so they are identical on every machine. Covers messages and
+// round trips per command, leader churn, throughput, latency and crash loss by disk and sync policy, membership change pauses, and recovery
+// with and without checkpoints.
 import { drain } from '../src/core/history/searching.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
 import { TOPICS } from '../src/features/compare/model/comparison.ts';
@@ -85,7 +85,7 @@ function messagesPerCommand(): void {
   table('Messages for each command, under a stable leader', ['nodes', 'Phase 1', 'Phase 2', '2(n − 1)', 'client', 'heartbeat'], rows);
 }
 
-/** E4: one command after another, and clients that ask again make it worse. */
+/** E4: Basic Paxos handles one command at a time, and client retries make it slower. */
 function basicUnderLoad(): void {
   const rows = [1, 2, 3, 4, 8, 16].map((clients) => {
     const { meter, world } = steady({ election: 'basic', clients, thinkMicros: 0 });
@@ -96,7 +96,7 @@ function basicUnderLoad(): void {
   table('Basic Paxos under load, five nodes', ['clients', 'commands/s', 'model/s', 'p50 ms', 'model ms', 'Phase 1'], rows);
 }
 
-/** What every other node costs, where the leader's card is full, and where only each link is. */
+/** Shows the cost of additional nodes when the bottleneck is the leader's network card, and when it is each link. */
 function networkCards(): void {
   const rows = [3, 5, 7, 9].map((nodes) => {
     const full = { nodes, clients: 12, thinkMicros: 0, delayMicros: 2_000, window: 32, alpha: 32, resendMicros: 100_000 };
@@ -114,7 +114,7 @@ function networkCards(): void {
 function basicAndMulti(): void {
   const rows = (['basic', 'eager'] as const).map((election) => {
     const { meter, world } = steady({ election, clients: 1, thinkMicros: 0 });
-    // The client's own round trip to the node is not the protocol's.
+    // Exclude the client's round trip to the node.
     const protocol = (meter.latency(50) ?? 0) - 2 * world.config.delayMicros;
     return [
       election === 'basic' ? 'Basic Paxos' : 'Multi-Paxos',
@@ -197,7 +197,7 @@ function disks(): void {
   );
 }
 
-/** What a crash of so many nodes costs at that moment: records, and commands that a client had been told are done and no disk holds. */
+/** Counts what is lost when `nodes` nodes crash: records, and acknowledged commands that no disk holds. */
 function crashCost(change: Partial<Config>, nodes: number): { readonly records: number; readonly answered: number } {
   const run = start(change);
   const answered: string[] = [];
@@ -211,7 +211,7 @@ function crashCost(change: Partial<Config>, nodes: number): { readonly records: 
   };
   runUntil(watching, WARM_UP);
   let records = 0;
-  // All at once is a power failure: of what was not synced nothing is left.
+  // Crashing all nodes at once is a power failure, which loses every unsynced record.
   const inputs: Input[] =
     nodes === run.world.nodes.length
       ? [{ kind: 'power-failure' }]
@@ -269,7 +269,7 @@ function gapBefore(run: Run): Micros {
   return longest;
 }
 
-/** Virtual time from now until the node has applied all that is chosen now. */
+/** Virtual time until the node has applied everything that is currently chosen. */
 function untilApplied(run: Run, id: NodeId): Micros {
   const { world } = run;
   const from = world.now;
@@ -310,7 +310,7 @@ function recovery(): void {
   );
 }
 
-/** Rules E1 and E2: a time-out that is too short for the network deposes leaders that are alive. */
+/** Rules E1 and E2: a timeout that is too short for the network deposes healthy leaders. */
 function churn(): void {
   const timeouts = [400, 200, 100, 50, 35, 25].map(ms);
   const sweep: Sweep = {
@@ -341,7 +341,7 @@ function churn(): void {
   );
 }
 
-// With topics or links as arguments, only those comparisons.
+// If topics or links are given, run only those comparisons.
 const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${TOPICS.join(', ')}\n  LINK   a link copied in Compare`;
 const asked = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
 if (asked.length === 0) {

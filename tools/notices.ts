@@ -1,12 +1,11 @@
-// The notices of the libraries that are built into Synod: their licences ask that they go along. A plugin of every build, which writes them
-// beside what it builds.
+// Build plugin that writes the license notices of bundled libraries next to the output, as their licenses require.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
 const FILE = 'licences.txt';
 
-/** `workers` belongs to the builds of the page’s workers, whose libraries stand in the same file. */
+/** Add the `workers` plugin to the worker builds, so that their libraries are listed in the same file. */
 export function notices(): { readonly main: Plugin; readonly workers: Plugin } {
   const folders = new Set<string>();
   const take = (modules: Iterable<string>): void => {
@@ -31,11 +30,11 @@ export function notices(): { readonly main: Plugin; readonly workers: Plugin } {
   };
 }
 
-/** The package’s folder: `…/node_modules/react`, `…/node_modules/@radix-ui/react-menu`. */
+/** The folder of a module's package, such as `…/node_modules/react` or `…/node_modules/@radix-ui/react-menu`. */
 const packageOf = (module: string): string | undefined =>
   /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(module.replace(/^\0/, ''))?.[0];
 
-/** A text that several packages share stands once, under all of their names. */
+/** A license text shared by several packages appears once, under all their names. */
 function noticesOf(folders: readonly string[]): string {
   const texts = new Map<string, string[]>();
   for (const folder of folders) {

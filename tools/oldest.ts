@@ -1,8 +1,8 @@
-// The oldest browsers that Synod works in: for the build, and for the sentence that stands in the page of an older one.
+// Minimum supported browser versions, used for the build targets and for the message shown in older browsers.
 import type { Plugin } from 'vite';
 
-// By MDN's compatibility data, for the APIs and styles that the source uses. Of old browsers only Firefox was run: 122 passes the journeys, and 120
-// shows the sentence.
+// Based on MDN's compatibility data for the APIs and styles in use. Only Firefox was tested in old versions: 122 passes the end-to-end
+// tests, and 120 shows the message.
 const OLDEST = { Chrome: 117, Edge: 117, Firefox: 121, Safari: 16.4 } as const;
 
 export const TARGETS: string[] = Object.entries(OLDEST).map(([name, version]) => `${name.toLowerCase()}${version}`);
@@ -11,8 +11,9 @@ const NAMES = new Intl.ListFormat('en').format(Object.entries(OLDEST).map(([name
 const SENTENCE = `This browser is too old for Synod. ${NAMES} can show it, and all that are newer.`;
 
 /**
- * A script in words that every browser knows. What it looks for came last of all that Synod needs: `:has` to Firefox, subgrids to Chrome and Edge,
- * unpacking to Safari. Without the page's root the program does not begin.
+ * Inline script, in syntax that every browser parses, that tests the newest features Synod needs: `:has` (Firefox), subgrid (Chrome and
+ * Edge) and `DecompressionStream` (Safari). On failure it replaces the body, which removes the root element and so keeps the app from
+ * starting.
  */
 export const GUARD = `
 if (!(window.CSS && CSS.supports && CSS.supports('selector(:has(a))') && CSS.supports('grid-template-columns', 'subgrid') && window.DecompressionStream)) {

@@ -1,5 +1,5 @@
-// What npm runs before it packs Synod (`prepack`, `prepare`): builds the page and lib/. `prepare` also runs after a plain `npm install` in the checkout,
-// where nothing is packed and nothing needs building; where Synod is installed from a git address or a folder, npm was started elsewhere.
+// npm `prepack` and `prepare` hook: builds the page and lib/. Skips the build when `prepare` runs for a plain `npm install` in the
+// checkout. An install from a git URL or a folder does build, and is recognized by npm having been started elsewhere.
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
 import { install, ROOT, run, VITE } from './setup.mjs';

@@ -1,5 +1,5 @@
-// npm run pictures: the built page in every state that a person can bring it to, in every form it must look right in, as PNG; what a machine can
-// judge of them is printed, and with --against which differ from those of an earlier time, so that only these need to be looked at again.
+// npm run pictures: takes PNG screenshots of every UI state of the built page in every screen size and theme, and prints automatically
+// detected layout problems. With --against, lists the screenshots that differ from a baseline, so that only those need review.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -21,7 +21,7 @@ function refuse(sentence: string): never {
   process.exit(2);
 }
 
-/** Resolves once it listens, with its port. */
+/** Starts the server, and resolves with its port once it is listening. */
 function serve(): Promise<{ readonly server: ChildProcess; readonly port: string }> {
   const server = spawn(process.execPath, [join(ROOT, 'tools/serve.mjs'), BASE], { stdio: ['ignore', 'pipe', 'inherit'] });
   return new Promise((resolve, reject) => {

@@ -1,4 +1,4 @@
-// Properties are tried on the same examples every time, so that a change is judged and not the draw. SYNOD_SEED=7 npm run unit draws others.
+// Property tests use a fixed seed, so that results depend only on the code. To try other inputs: SYNOD_SEED=7 npm run unit
 import fc from 'fast-check';
 
 fc.configureGlobal({ seed: Number(process.env['SYNOD_SEED'] ?? 1) });

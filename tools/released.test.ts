@@ -47,7 +47,7 @@ async function unequal(runs: readonly Source[], of: typeof tracesOf): Promise<st
 }
 
 describe('released runs', () => {
-  it.each(RELEASED)('of engine %i open whole, with equal digests', async (engine) => {
+  it.each(RELEASED)('of engine %i replay to the end with matching digests', async (engine) => {
     const runs = runsOf(engine);
     expect(runs.length).toBeGreaterThan(100);
     const help =
@@ -57,7 +57,7 @@ describe('released runs', () => {
     expect(await unequal(runs, tracesOf), help).toEqual([]);
   });
 
-  it('of an earlier engine are exported in the forms of today', async () => {
+  it('of a legacy engine export in the current formats', async () => {
     const run = runsOf(3).find((r) => r.name === 'world-leader-dies.synod')!;
     const { write } = await tracesOf(run);
     const textOf = (format: string): string => [...write(run, { format, to: 200 })].map((part) => part.text).join('');
@@ -67,14 +67,14 @@ describe('released runs', () => {
     for (const { id } of EXPORTS) expect([id, textOf(id).length > 300]).toEqual([id, true]);
   });
 
-  it('of an earlier engine are drawn with every setting of today', async () => {
+  it('of a legacy engine produce frames with every current setting', async () => {
     const run = runsOf(3).find((r) => r.name === 'world-calm.synod')!;
     const { config, unknownSettings } = (await tracesOf(run)).walk(run).fork().frame();
     expect(Object.keys(config).sort()).toEqual(Object.keys(DEFAULT_CONFIG).sort());
     expect([isBroken(config), config.preVote, unknownSettings?.includes('preVote')]).toEqual([false, false, true]);
   });
 
-  it('each have their engine, today’s or a frozen one', async () => {
+  it('each have a matching engine, current or frozen', async () => {
     for (const engine of RELEASED.filter((e) => e < ENGINE_VERSION))
       expect(
         FROZEN_VERSIONS,
@@ -83,7 +83,7 @@ describe('released runs', () => {
     for (const engine of FROZEN_VERSIONS) expect((await loadEngine(engine)).engine).toBe(engine);
   });
 
-  it('open whole after a deliberate change of the engine', { tags: ['slow'] }, async () => {
+  it('replay to the end after a deliberate engine change', { tags: ['slow'] }, async () => {
     const later = await inLaterSynod(async () => ({
       tracesOf: (await import('../src/runtime/traces/traces-of.ts')).tracesOf,
       today: (await import('../src/runtime/traces/today.ts')).traces,

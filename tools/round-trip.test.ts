@@ -1,4 +1,5 @@
-// Saved and opened, a run is the same run: every ready world, every lesson, and some random ones. `npm run round-trips` makes a thousand.
+// Saving and reopening must preserve a run. Covers every built-in scenario, every lesson and some random runs; `npm run round-trips` checks
+// 1,000 random runs.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../src/base/tier-testing.ts';
 import { READY, tripOfReady, tripOfSeed } from './round-trip.ts';

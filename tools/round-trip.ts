@@ -1,5 +1,5 @@
-// One round trip: a run is executed, acted in so that it forks, written about, saved, opened, executed again; the digests of every branch must be
-// equal at every interval and at its tip, and saved again it must be the same run. Runs in Node and, the same code, in a browser (e2e/round-trips.ts).
+// Save/load round trip: executes a run, forks it, adds bookmarks, saves it, then reopens and replays it. Every branch must have the same
+// digests at each interval and at its tip, and saving again must give the same run. Runs in Node and in a browser (e2e/round-trips.ts).
 import { digestText, printDigest } from '../src/base/digest.ts';
 import { onlyTitle } from '../src/core/history/about.ts';
 import type { Branch } from '../src/core/history/branch.ts';
@@ -19,27 +19,27 @@ export interface RoundTrip {
   readonly name: string;
   readonly events: number;
   readonly compared: number;
-  /** Over all digests: the same wherever it is made. */
+  /** Checksum of all digests. Must be the same on every platform. */
   readonly sum: string;
-  /** What differs; null: nothing. */
+  /** Description of the mismatch, or null if the round trip succeeded. */
   readonly wrong: string | null;
 }
 
-/** Events between two digests that are compared. */
+/** Number of events between compared digests. */
 const EVERY = 100;
-/** Events beyond the first moment that a ready world or a lesson shows. */
+/** Number of events to run past the start of a built-in scenario or lesson. */
 const EVENTS_ON = 1_500;
 const EVENTS_OF_FORK = 120;
 
 type Digests = Map<number, DigestAt[]>;
 
-/** A random world under random faults, by its number. */
+/** Round-trips the random world and faults generated from `seed`. */
 export function tripOfSeed(seed: number): RoundTrip {
   const { header, journal, events } = runSeed(seed);
   return roundTrip(`seed ${seed}`, header, journal, events);
 }
 
-/** Every ready world, and every run of every lesson at its last stop. */
+/** Every built-in scenario, and every run of every lesson at its last stop. */
 export const READY: readonly { readonly name: string; readonly scenario: string }[] = [
   ...WORLDS.map((w) => ({ name: `world ${w.id}`, scenario: w.text })),
   ...LESSONS.flatMap((l) =>

@@ -1,5 +1,5 @@
-// npm run round-trips [-- --seeds 1..1000]: every ready world, every lesson, and random runs by their seeds: saved, opened, executed again, and the
-// digests compared. Exit 1 where one differs.
+// npm run round-trips [-- --seeds 1..1000]
+// Saves, reopens and replays every built-in scenario, every lesson and one random run per seed. Exits with 1 if any digest differs.
 import { parseArguments, rangeValue, readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { READY, tripOfReady, tripOfSeed, type RoundTrip } from './round-trip.ts';
 

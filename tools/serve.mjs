@@ -1,4 +1,4 @@
-// The built app under some path, as a school's server would have it: for the journeys. It takes a port that is free, and says which.
+// Serves the built app under a subpath for the end-to-end tests, as a school's server would. Listens on a free port and prints it.
 import { ROOT } from './setup.mjs';
 import { serveFolder } from '../src/cli/static-server.mjs';
 

@@ -1,5 +1,5 @@
-// npm run switches: for every break-it switch, which invariant catches it, after how many seeds (the median of several searches, each starting at
-// another seed), and how small the found history becomes. Exit 1 where a search does not find it within its seeds. All figures are measured.
+// npm run switches: for each rule switch, measures which invariant catches the bug, how many seeds that takes (the median of several
+// searches with different starting seeds), and how far the history shrinks. Exits with 1 if a search runs out of seeds.
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/core/sim/config.ts';
@@ -16,10 +16,10 @@ const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NA
   --jobs N       processes (2)
   --json         the result as JSON`;
 
-/** A search begins so many seeds after the one before it, and runs so many at most. */
+/** Distance between the starting seeds of consecutive searches. */
 const APART = 10_000;
 const MOST_SEEDS = 2_000;
-/** Of so many searches the histories are made smaller; the smallest is told. */
+/** Number of searches whose histories are shrunk. The smallest result is reported. */
 const MINIMISED = 5;
 
 interface Rule {
@@ -37,12 +37,12 @@ interface Options {
 }
 
 interface Row extends Rule {
-  /** Invariant → in how many of the searches it spoke first. */
+  /** For each invariant, the number of searches in which it was violated first. */
   readonly caughtBy: Readonly<Record<string, number>>;
-  /** Of each search, sorted; null: not found. */
+  /** Seeds needed by each search, sorted. Null means that the search found no violation. */
   readonly seeds: readonly (number | null)[];
   readonly median: number | null;
-  /** Of the smallest history. */
+  /** The smallest history after shrinking. */
   readonly smallest: { readonly invariant: string; readonly events: number; readonly inputs: number; readonly seed: number } | null;
 }
 
@@ -78,7 +78,7 @@ function readOptions(args: readonly string[]): Options {
   return o;
 }
 
-// In a process of its own, so that several run side by side.
+// Runs in a child process, so that several switches can be measured in parallel.
 function measureApart({ protocol, name }: Rule, searches: number): Promise<Row> {
   const child = fork(fileURLToPath(import.meta.url), ['--as-job', protocol, name, String(searches)], { execArgv: process.execArgv });
   return new Promise((resolve, reject) => {

@@ -50,7 +50,7 @@ function readArguments() {
   try {
     const { values, positionals } = parseArgs({ options: { tier: { type: 'string', default: 'quick' } }, allowPositionals: true });
     if (!Object.hasOwn(TIERS, values.tier)) throw new Error(`Unknown tier "${values.tier}".`);
-    // Released versions had a step for each TypeScript project, such as "types of the page".
+    // Accept the step names of released versions, such as "types of the page".
     const requested = positionals.map((name) => name.replace(/^types of .*/, 'types'));
     const unknown = requested.find((name) => !STEP_NAMES.includes(name));
     if (unknown !== undefined) throw new Error(`Unknown step "${unknown}".`);

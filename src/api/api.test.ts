@@ -1,4 +1,4 @@
-// The package's interface as a program uses it. The manual's example is run from the installed package (e2e/package.spec.ts).
+// Tests the package's public API. e2e/package.spec.ts runs the manual's example against the installed package.
 import { describe, expect, it } from 'vitest';
 import { WORLDS } from '../core/scenario/worlds.ts';
 import { courseOf, execute } from '../core/trace/exports/executed.ts';
@@ -11,8 +11,8 @@ function stepUntil(world: World, condition: string): void {
   while (!world.is(condition)) expect(world.step()).not.toBeNull();
 }
 
-describe('a world in a program', () => {
-  it('is stepped, read and told the same way each time', () => {
+describe('World API', () => {
+  it('produces the same events and state on every run', () => {
     const told = [0, 1].map(() => {
       const world = makeWorld(CLUSTER);
       const texts: string[] = [];
@@ -23,7 +23,7 @@ describe('a world in a program', () => {
     expect(told[0]!.texts).toHaveLength(told[0]!.events);
   });
 
-  it('is what its nodes, disks and messages are', () => {
+  it('reports the state of nodes, logs and messages', () => {
     const world = makeWorld(`${CLUSTER}timeout n1\nrun until leader n1`);
     world.do('command x=4 to n1');
     stepUntil(world, 'in flight 2 Accept');
@@ -45,7 +45,7 @@ describe('a world in a program', () => {
     expect(world.read().nodes[1]).toMatchObject({ status: 'crashed', values: {}, log: [{ slot: 1, entry: 'x=4' }] });
   });
 
-  it('reads logs of any length, from where they are cut off', () => {
+  it('reads logs of any length, starting after the truncated prefix', () => {
     const world = makeWorld('cluster 3 exact checkpoint=0\ntimeout n1\nrun until leader n1');
     for (const slots of [60, 120, 180, 240]) world.do(`command x=1 to n1 60 times\nrun until applied ${slots} everywhere`);
     const { chosen, nodes } = world.read();
@@ -55,7 +55,7 @@ describe('a world in a program', () => {
     expect(cut.read().chosen[0]!.slot).toBeGreaterThan(100);
   });
 
-  it('returns what is to be shown, and nothing else', () => {
+  it('returns only the output of show commands', () => {
     const world = makeWorld(`${CLUSTER}timeout n1`);
     expect(world.do('run until leader n1')).toBe('');
     expect(world.do('show nodes n1')).toMatch(/^n1 leader 1\.n1, promised 1\.n1/);
@@ -64,7 +64,7 @@ describe('a world in a program', () => {
     expect(world.do('show events')).toBe('');
   });
 
-  it('stands still where a check fails, and says which', () => {
+  it('stops at a failed check and reports the invariant', () => {
     const world = makeWorld('world:own-value');
     for (let event = world.step(); event !== null; event = world.step()) expect(world.events).toBeLessThan(100_000);
     expect(world.check()).toMatchObject({
@@ -75,7 +75,7 @@ describe('a world in a program', () => {
     expect(makeWorld(CLUSTER).check()).toBeNull();
   });
 
-  it('is saved as a run that every other part of Synod opens', () => {
+  it('writes a trace that replays to the same state', () => {
     const world = makeWorld(CLUSTER);
     world.do('run until leader\ncrash n1\nrun 300ms');
     const read = readTrace(world.trace());
@@ -87,11 +87,11 @@ describe('a world in a program', () => {
     expect(readTrace(makeWorld().trace())).toMatchObject({ ok: true });
   });
 
-  it('opens every ready world', () => {
+  it('opens every built-in scenario', () => {
     for (const { id } of WORLDS) expect([id, makeWorld(`world:${id}`).events > 0]).toEqual([id, true]);
   });
 
-  it('says what it does not understand or cannot do', () => {
+  it('throws descriptive errors for invalid or impossible input', () => {
     expect(() => makeWorld('cluster 3\nfly n1')).toThrow(/^Line 2: found “fly”/);
     expect(() => makeWorld('world:none')).toThrow(/no ready world; expected one of world:calm/);
     const world = makeWorld(CLUSTER);

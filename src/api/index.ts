@@ -1,91 +1,91 @@
-// What `import … from 'synod'` gives: a world to step, read and check from a program. The types stand here, and nothing of the engine's own is in them,
-// so that they stay as they are while the engine changes. docs/reference/package.md is the manual. The package's types are made of this file alone.
+// Public API of the `synod` package; see docs/reference/package.md. The published type declarations are generated from this file alone.
+// They use no engine types, so they stay stable when the engine changes.
 import { LiveWorld } from './live-world.ts';
 
 /**
- * Makes a cluster and carries out the lines of a scenario in it.
- * @param scenario its text, its JSON, or `world:ID` for a ready world; without it: five nodes and two clients
- * @throws Error where a line is not understood or cannot be done; the message says which and why
+ * Creates a cluster and runs a scenario in it.
+ * @param scenario Scenario text or JSON, or `world:ID` for a built-in scenario. Defaults to five nodes and two clients.
+ * @throws Error if a line is invalid or cannot be executed. The message gives the line and the reason.
  */
 export const makeWorld = (scenario = ''): World => new LiveWorld(scenario);
 
-/** A simulated cluster. The same scenario and the same calls always give the same run. */
+/** A simulated cluster. The same scenario and calls always produce the same run. */
 export interface World {
-  /** How many events have happened. */
+  /** Number of events executed so far. */
   readonly events: number;
   /** Virtual time in microseconds. */
   readonly at: number;
-  /** Executes the next event. Null: nothing is left to happen, or a check has failed and the run stands still. */
+  /** Executes the next event. Returns null if no events remain or a failed check has stopped the run. */
   step(): Event | null;
   /**
-   * Carries out lines of the scenario language: `crash n1`, `run 100ms`, `run until leader`, `drop next Accept any -> n3`.
-   * @returns what the `show` and `trace` lines among them print; otherwise ''
-   * @throws Error where a line is not understood or cannot be done; those before it have been
+   * Executes lines of the scenario language, such as `crash n1`, `run 100ms`, `run until leader` or `drop next Accept any -> n3`.
+   * @returns The output of any `show` and `trace` lines, or ''.
+   * @throws Error if a line is invalid or cannot be executed. Lines already executed stay in effect.
    */
   do(lines: string): string;
-  /** Whether a condition of the scenario language holds now: `leader n2`, `chosen 3 everywhere`, `gap on n3`. */
+  /** Evaluates a condition of the scenario language, such as `leader n2`, `chosen 3 everywhere` or `gap on n3`. */
   is(condition: string): boolean;
-  /** The cluster as it is now, as plain data that does not change any more. */
+  /** Returns a snapshot of the cluster's current state as plain data. */
   read(): State;
-  /** The first rule of safety that does not hold in this run. Null: every rule has held so far. */
+  /** Returns the first safety violation in this run, or null if there is none. */
   check(): Violation | null;
-  /** The run as a file's text: the laboratory opens it, and so do the commands. */
+  /** Serializes the run as a trace file that the web app and the CLI can open. */
   trace(): string;
 }
 
-/** Something that happened. */
+/** An executed simulation event. */
 export interface Event {
-  /** Its number, from 0. */
+  /** Zero-based event number. */
   readonly event: number;
   /** Virtual time in microseconds. */
   readonly at: number;
-  /** Whose it is: `n1`, `c1`, `you`; null: nobody's. */
+  /** The node or client that acted, such as `n1`, `c1` or `you`, or null if there is none. */
   readonly actor: string | null;
-  /** A sentence, with the reason. */
+  /** A sentence that describes the event and its reason. */
   readonly text: string;
-  /** The rules of Synod's specification that it follows: `A1`, `D2`. */
+  /** The rules of Synod's specification that the event follows, such as `A1` and `D2`. */
   readonly rules: readonly string[];
-  /** The number of the event that made it happen; null: none did. */
+  /** Number of the event that caused this event, or null if there is none. */
   readonly cause: number | null;
 }
 
 export interface State {
   readonly events: number;
   readonly at: number;
-  /** The node that leads the highest ballot; null: nobody leads. */
+  /** The leader with the highest ballot, or null if there is no leader. */
   readonly leader: string | null;
   readonly nodes: readonly NodeState[];
-  /** What is chosen, by the votes on the disks, whether a node knows it or not. Slots that every log has cut off are left out. */
+  /** Slots chosen according to the votes on disk, whether or not any node knows it. Excludes slots truncated from every log. */
   readonly chosen: readonly Chosen[];
-  /** The messages under way, oldest first. */
+  /** In-flight messages, oldest first. */
   readonly messages: readonly Message[];
 }
 
 export interface NodeState {
-  /** `n1` */
+  /** Node name, such as `n1`. */
   readonly name: string;
-  /** `damaged`: it runs, but its disk cannot be trusted or is full, and it takes no part. */
+  /** A `damaged` node is running but does not participate, because its disk is corrupt or full. */
   readonly status: 'up' | 'crashed' | 'paused' | 'damaged';
   readonly role: 'follower' | 'candidate' | 'leader';
-  /** The highest ballot that it has promised: `3.n2`; null: none. */
+  /** The highest promised ballot, such as `3.n2`, or null if there is none. */
   readonly promised: string | null;
-  /** Every slot up to here is known to be chosen. */
+  /** All slots up to this index are known to be chosen. */
   readonly commitIndex: number;
-  /** Every slot up to here has been applied. */
+  /** All slots up to this index have been applied. */
   readonly appliedIndex: number;
-  /** The slots in which it has something, in order. Those that it has cut off are left out. */
+  /** The node's nonempty slots in order, excluding truncated slots. */
   readonly log: readonly LogSlot[];
-  /** What its key–value machine holds. Empty while it is down. */
+  /** Contents of the node's key-value store. Empty while the node is crashed. */
   readonly values: Readonly<Record<string, string>>;
 }
 
 export interface LogSlot {
   readonly slot: number;
-  /** The most that is so: its vote is written, or synced as well (`voted`); the entry is known to be chosen; it has been applied. */
+  /** The furthest stage reached: vote `written`, vote synced (`voted`), entry known to be `chosen`, or entry `applied`. */
   readonly state: 'written' | 'voted' | 'chosen' | 'applied';
-  /** `x=4`; `∅` is a no-op. */
+  /** Entry text, such as `x=4`. `∅` is a no-op. */
   readonly entry: string;
-  /** The ballot of its vote for the entry; null: it has learned the entry from others. */
+  /** Ballot of the node's vote for the entry, or null if it learned the entry from other nodes. */
   readonly ballot: string | null;
 }
 
@@ -97,22 +97,22 @@ export interface Chosen {
 export interface Message {
   readonly from: string;
   readonly to: string;
-  /** `Prepare`, `Promise`, `Accept`, `Accepted`, … */
+  /** Message type, such as `Prepare`, `Promise`, `Accept` or `Accepted`. */
   readonly type: string;
-  /** What it says, in a few words: `Accept 3 1.n1 x=4`. */
+  /** Short description, such as `Accept 3 1.n1 x=4`. */
   readonly text: string;
   readonly sentAt: number;
-  /** When it arrives, if nothing happens to it. */
+  /** Scheduled arrival time, assuming the message is not lost. */
   readonly arrivesAt: number;
 }
 
 export interface Violation {
-  /** `I1` to `I13` */
+  /** Invariant ID, from `I1` to `I13`. */
   readonly invariant: string;
-  /** The event that broke it. */
+  /** Number of the event that violated the invariant. */
   readonly event: number;
-  /** What is wrong, in a sentence. */
+  /** A sentence that describes the violation. */
   readonly text: string;
-  /** The two facts that disagree. */
+  /** The two conflicting facts. */
   readonly facts: readonly [string, string];
 }

@@ -1,4 +1,4 @@
-// The world behind the interface of the package: a scenario's script that goes on for as long as somebody has lines for it.
+// Implements the public `World` interface with a scenario script that accepts more lines at any time.
 import type { Result } from '../base/result.ts';
 import { nameOf } from '../base/units.ts';
 import { onlyTitle } from '../core/history/about.ts';

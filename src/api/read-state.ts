@@ -1,4 +1,4 @@
-// A running world as the plain data that the package's interface promises: what is so, by the same readers as the page's pictures.
+// Converts a running world to the public `State` type, using the same projections as the page.
 import { nameOf, type Slot } from '../base/units.ts';
 import type { Runner } from '../core/scenario/runner.ts';
 import { printMessage } from '../core/sim/messages/table.ts';
@@ -35,7 +35,7 @@ export function readState(runner: Runner): State {
   };
 }
 
-/** The whole log that some node still has, as many slots at a time as are read at once. */
+/** Yields the log in chunks of up to `MAX_VISIBLE_SLOTS`, starting at the first slot that some node still has. */
 function* stretches({ world, checks }: Runner): Generator<LogFrame> {
   const { last } = viewOf(world).extent(world);
   const cut = Math.min(...world.nodes.map((n) => n.node.log.floor));

@@ -1,7 +1,6 @@
-// The page's title and address name the moment shown: `#world=the-leader-dies&event=1204`. While the run goes on at its end the address says
-// `&now`, so that loading the page again resumes there; without it, opening the address goes to that moment. Written rarely, never pushed:
-// "back" leaves the page, as it should. An address may also carry a whole run (`#trace=…&event=1204`, ui/state/link.ts): it is opened, and then
-// taken out of the address, so that loading the page again resumes.
+// Keeps the page title and URL fragment in sync with the playhead: `#world=the-leader-dies&event=1204`. At the tip of the run the fragment
+// includes `&now`, so a reload resumes instead of seeking. Updates are throttled and never add history entries, so Back leaves the page. A
+// fragment that contains a run (`#trace=…&event=1204`, state/share-link.ts) is replaced once the run has opened, so that a reload resumes.
 import { formatTime } from '../base/units.ts';
 import { seek } from '../ui/state/actions.ts';
 import { asksEmbed } from '../ui/state/alone.ts';
@@ -16,16 +15,16 @@ import { formatCount } from '../ui/kit/format.ts';
 import type { KeptRun } from '../runtime/host/protocol.ts';
 
 export interface Place {
-  /** The world's title as it stands in an address: lower case, words joined. */
+  /** Slug of the run's title. */
   readonly world: string;
   readonly event: number | null;
-  /** At the end of the run, and going on. */
+  /** True if the playhead follows the tip of the run. */
   readonly now: boolean;
-  /** Stage and time only. */
+  /** Shows only the stage and the timeline. */
   readonly embed: boolean;
 }
 
-/** Browsers refuse more than a hundred changes of the address in half a minute. */
+/** Browsers reject more than 100 URL updates in 30 seconds. */
 const WRITE_EVERY_MILLIS = 700;
 
 export function slugOf(title: string): string {
@@ -54,27 +53,27 @@ export function writeAddress({ world, event, now, embed }: Place): string {
   return parts.length === 0 ? '' : `#${parts.join('&')}`;
 }
 
-/** `412.386 ms, event 1,204 · The leader dies · Synod` */
+/** Example: `The leader dies · 412.386 ms, event 1,204 · Synod`. */
 export function titleOf(said: Pick<RunState, 'frame' | 'run'>): string {
   const { frame, run } = said;
   if (run === null || frame === null) return 'Synod';
   return `${run.title} · ${formatTime(frame.at)} ms, event ${formatCount(frame.event)} · Synod`;
 }
 
-/** The comparison that an address asks for, or ''. */
+/** Returns the `what-if` parameter of a URL fragment, or ''. */
 export const whatIfIn = (hash: string): string => new URLSearchParams(hash.replace(/^#/, '')).get('what-if') ?? '';
 
-/** The packed trace that an address carries, or null. */
+/** Returns the packed trace in a URL fragment, or null. */
 export const traceIn = (hash: string): string | null => new URLSearchParams(hash.replace(/^#/, '')).get('trace');
 
 /**
- * Goes to the moment that the address names, if it names one, or opens the run that it carries; and keeps title and address with the moment
- * from then on. Whether it led away from what is resumed.
+ * Navigates to the position or run in the URL, then keeps the title and URL in sync. Returns whether the URL navigated away from the
+ * resumed position.
  */
 export async function followAddress(): Promise<boolean> {
   const elsewhere = await follow(location.hash, true);
   keepWriting();
-  // By the event's own address: the moment shown may have been written over it already.
+  // Use the event's URL, because `location.hash` may already have been overwritten.
   window.addEventListener('hashchange', (changed) => {
     const { hash } = new URL(changed.newURL);
     setEmbed(asksEmbed(hash));
@@ -95,7 +94,7 @@ async function follow(hash: string, loaded = false): Promise<boolean> {
       c.whatIf = whatIf;
       c.dialog = 'what-if';
     });
-  // Not on another run than the one that the link carries.
+  // Skip the measurement if the linked run did not open.
   const measures = asksMeasurement(hash) && (packed === null || elsewhere);
   if (measures) (await import('../features/compare/state/measurement-links.ts')).followMeasurementLink(hash);
   return elsewhere || measures || whatIf !== '';
@@ -107,7 +106,7 @@ async function openLessonFrom(hash: string): Promise<boolean> {
   return lesson !== null && openLessonLink(lesson);
 }
 
-/** `#practise=leader&seed=7`: an exercise, over whatever run there is. */
+/** Opens the exercise in `#practise=leader&seed=7`, regardless of the open run. */
 async function followExercise(hash: string): Promise<void> {
   const given = new URLSearchParams(hash.replace(/^#/, ''));
   const level = given.get('practise');
@@ -133,7 +132,7 @@ async function goTo({ event, now, world }: Place, loaded: boolean): Promise<bool
   if (run === null) return false;
   let { tipEvent: tip } = run;
   if (world !== '' && world !== slugOf(run.title)) {
-    // The tab knows better than its address which run it showed: that is written a little later.
+    // After a reload, trust the tab's record of its run, because URL updates lag behind.
     if (loaded && cameBack) return false;
     const other = await openNamed(world);
     if (other === null) return false;
@@ -145,7 +144,7 @@ async function goTo({ event, now, world }: Place, loaded: boolean): Promise<bool
   return true;
 }
 
-/** Of the kept runs, the one used last that has the title. */
+/** Opens the most recently used stored run with this title slug. */
 async function openNamed(world: string): Promise<KeptRun | null> {
   const runs = await engine.request('runs').catch(() => []);
   const named = runs.find((r) => slugOf(r.title) === world);
@@ -174,10 +173,10 @@ function sayShort(asked: number, tip: number): void {
   });
 }
 
-/** Where a class looks on: the run's title would tell what is going to happen. */
+/** Page title in the audience view, where the run's title could reveal the outcome. */
 export const HALL_TITLE = 'Synod, for the class';
 
-/** `held`: the address carries a run that is being opened; until that is decided, it stays. */
+/** `held` suspends URL updates while a run from the URL is being opened. */
 const writing: { timer: ReturnType<typeof setTimeout> | null; held: boolean } = { timer: null, held: false };
 
 function write(): void {
@@ -191,7 +190,7 @@ function write(): void {
   if (hash !== location.hash) history.replaceState(history.state, '', hash);
 }
 
-/** One write at once, then at most one in a while, the last one always. */
+/** Updates the title and URL immediately, then throttles further updates with a trailing call. */
 function keepWriting(): void {
   write();
   useChoices.subscribe((now, before) => {

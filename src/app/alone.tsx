@@ -1,5 +1,5 @@
-// Start-up of a stand-alone page: the same page, with the engine's code inside it and the run that it was made with. It keeps nothing.
-//   template + trace → alone (src/ui/state) → worker: start → the trace executed again and compared → the moment asked for
+// Entry point of the standalone page, which embeds the engine and a trace and stores nothing. The worker replays and verifies the trace,
+// then seeks to the requested event.
 import './alone-fonts.css';
 import { DEFAULT_WORLD } from '../core/scenario/worlds.ts';
 import { play } from '../ui/state/actions.ts';
@@ -27,20 +27,20 @@ const fallback: Fallback = {
   ...(trace === null ? {} : { trace: { name: 'The run in this page', text: trace, event: event ?? 0 } }),
 };
 
-/** `lecture`: the run as a lecture left it, whose window was closed. */
+/** `lecture` is the trace received from a presenter window that has closed. */
 async function startEngine(lecture: string | null = null): Promise<void> {
   hearProjector();
   await startContent();
   const begins = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
   await connectEngine(() => new EngineWorker({ name: 'synod engine' }), begins);
   if (lecture !== null) return followAddress().then(markStarted);
-  rememberSaved(); // it is in this file
+  rememberSaved(); // The run is already saved in this file.
   if (!useChoices.getState().embed) sayWhatThisIs();
   showWhatIsWritten();
   sayWhereItEnds();
   const elsewhere = await followAddress();
   warnBeforeLoss();
-  // A slide may be far from being shown yet.
+  // Do not autoplay when embedded, because the slide may not be visible yet.
   if (event === null && !elsewhere && !useChoices.getState().embed) await play(STARTING_SPEED);
   markStarted();
 }
@@ -55,7 +55,7 @@ function sayWhatThisIs(): void {
   });
 }
 
-/** Whoever made the page may have written what to look at. On a phone that would hide the log, and stays one press away. */
+/** Opens the author's notes, if any. Skipped on phones, where the drawer would cover the log. */
 function showWhatIsWritten(): void {
   const { run } = useRunState.getState();
   if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhone()) return;
@@ -64,7 +64,7 @@ function showWhatIsWritten(): void {
   });
 }
 
-/** Playing stops at the end of what was recorded; from there on it is a live cluster. */
+/** Shows a notice when playback stops at the end of the recording, after which the simulation is live. */
 function sayWhereItEnds(): void {
   const recorded = useRunState.getState().run;
   if (trace === null || recorded === null) return;
@@ -83,19 +83,19 @@ function sayWhereItEnds(): void {
   });
 }
 
-/** The browser asks before it closes a page in which somebody did what no file holds. */
+/** Makes the browser confirm before closing a page with unsaved changes. */
 function warnBeforeLoss(): void {
   window.addEventListener('beforeunload', (leaving) => {
     if (wouldLose(useRunState.getState().run, useAsking.getState().saved) !== '') leaving.preventDefault();
   });
 }
 
-// By its name the worker knows what it is for (app/standalone-worker.ts).
+// All workers share one script, which selects its role by worker name.
 worksWith({
   search: () => new EngineWorker({ name: 'synod search' }),
   export: () => new EngineWorker({ name: 'synod export' }),
   measure: () => new EngineWorker({ name: 'synod measure' }),
-  rescue: null, // it keeps nothing
+  rescue: null, // A standalone page stores no runs.
   explore: () => new EngineWorker({ name: 'synod explore' }),
   grade: () => new EngineWorker({ name: 'synod grade' }),
   whatIf: () => new EngineWorker({ name: 'synod what if' }),

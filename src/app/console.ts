@@ -1,4 +1,4 @@
-// `synod` in the browser's console: what the page shows as values, and the same acts as its buttons. For the curious, and for tests.
+// `window.synod`: exposes the page's state and actions to the browser console and to tests.
 import * as actions from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine.ts';
 import { latestFrame, virtualNow } from '../ui/state/frame-source.ts';
@@ -9,9 +9,9 @@ import type { Frame } from '../core/view/frame.ts';
 import type { Replies, RunFrame } from '../runtime/host/protocol.ts';
 
 export interface SynodConsole {
-  /** Whether the page has started: it shows a run, has followed its address, and plays if it should. */
+  /** Whether startup is complete: a run is shown, the URL has been applied, and any autoplay has begun. */
   ready(): boolean;
-  /** The digest at the shown moment, its event, and whether every simulated disk equals its stored rows. */
+  /** Returns the digest and event at the playhead, and whether every simulated disk matches its stored rows. */
   digest(): Promise<Replies['digest']>;
   frame(): Frame | null;
   run(): RunFrame | null;
@@ -21,9 +21,9 @@ export interface SynodConsole {
   events(from: number, count: number): Promise<readonly DescribedEvent[]>;
   storedRows(node: number, from: number, count: number): Promise<Replies['stored-rows']>;
   save(): Promise<Replies['save']>;
-  /** The text of a stand-alone page with this run in it. */
+  /** Returns the HTML of a standalone page that contains this run. */
   standAlone(options?: StandAloneOptions): Promise<string>;
-  /** Goes on at once until the condition (src/core/scenario, Conditions) holds. */
+  /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
   runUntil(condition: string): Promise<Replies['run-until']>;
   readonly play: typeof actions.play;
   readonly pause: typeof actions.pause;
@@ -35,7 +35,7 @@ export interface SynodConsole {
   readonly input: typeof actions.input;
   readonly undo: typeof actions.undo;
   readonly openScenario: typeof actions.openScenario;
-  /** Ends the engine's worker where it stands; a new one starts from the stored run. */
+  /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
   killEngine(powerFailure?: boolean): Promise<void>;
 }
 

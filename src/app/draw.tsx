@@ -1,4 +1,4 @@
-// The page drawn, with its keys, its look and its console: the same wherever the page comes from. Fonts and engine are the entry's.
+// Renders the app and installs the theme, shortcuts and console API. Shared by all entry points, which supply the fonts and the engine.
 import '../ui/tokens.css';
 import '../ui/base.css';
 import { StrictMode } from 'react';

@@ -1,4 +1,4 @@
-// The worker's entry: the engine with the stores of this browser.
+// Entry point of the engine worker, using the browser's storage.
 import { openLibrary } from '../runtime/storage/browser.ts';
 import { serve } from '../runtime/host/serve.ts';
 

@@ -1,10 +1,13 @@
-// Moves the focus: to a field that a key names, once it is there, and from part to part of the page.
+// Focus management for keyboard shortcuts.
 
 /** How long to wait for a drawer to load. */
 const PATIENCE_MILLIS = 10_000;
 const FOCUSABLE = 'a[href], button:not(:disabled), input:not(:disabled, .unseen), textarea, select, [tabindex="0"]';
 
-/** Focuses the element with this `data-key-target`, now or as soon as it is drawn. A field gets what is typed meanwhile. Esc or a click cancels. */
+/**
+ * Focuses the element with this `data-key-target` as soon as it is rendered. Text typed in the meantime is forwarded to a field. Esc or a
+ * click cancels.
+ */
 export function focusTarget(name: string, kind: 'field' | 'button'): void {
   const typed: string[] = [];
   const keep = (event: KeyboardEvent): void => {
@@ -43,7 +46,7 @@ function enter(target: HTMLElement, text: string): void {
   target.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
-/** From the part of the page that has the focus to the next, around. */
+/** Moves focus to the next page region (`data-part`), wrapping around. */
 export function nextPart(): void {
   const parts = [...document.querySelectorAll<HTMLElement>('[data-part]')].filter((p) => firstIn(p) !== undefined);
   const here = parts.findLastIndex((p) => p.contains(document.activeElement));
@@ -51,6 +54,6 @@ export function nextPart(): void {
   if (next !== undefined) firstIn(next)?.focus();
 }
 
-/** What of a part takes the focus first: a band’s button, say, may be there for phones only. */
+/** Returns the first visible focusable element in a region. Some controls are visible only on phones. */
 const firstIn = (part: HTMLElement): HTMLElement | undefined =>
   [...part.querySelectorAll<HTMLElement>(FOCUSABLE)].find((e) => e.getClientRects().length > 0);

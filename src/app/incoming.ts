@@ -1,5 +1,5 @@
-// What comes to the page from outside by drop or paste: one saved run or lesson, or a link that carries one, is opened; what is something else is
-// refused with a sentence, and what was never meant for Synod is left alone. Loaded when something comes.
+// Handles dropped and pasted content. Opens a run, a lesson or a link to either, reports unusable input, and ignores unrelated text. Loaded
+// on demand.
 import { looksLikeLesson, looksLikeScenario } from '../core/scenario/looks-like.ts';
 import { cleanText } from '../core/scenario/clean-text.ts';
 import { looksLikeOtherLog } from '../core/trace/other-log.ts';
@@ -10,7 +10,7 @@ import { lessonInAddress, openLessonLink, openLink, type LessonInLink } from '..
 import { useAsking } from '../ui/state/replacing.ts';
 import { showNotice } from '../ui/state/run-state.ts';
 
-/** What a drop or a paste holds, taken while the browser still shows it. */
+/** Contents of a drop or paste, captured during the event because the browser revokes access afterward. */
 export interface Brought {
   readonly files: readonly File[];
   readonly folders: readonly FileSystemDirectoryEntry[];
@@ -20,7 +20,7 @@ export interface Brought {
 export type Meant =
   | { readonly kind: 'link'; readonly packed: string; readonly event: number | null }
   | { readonly kind: 'lesson-link'; readonly lesson: LessonInLink }
-  /** The text of a scenario, a lesson or another program’s log as well: they are opened alike. */
+  /** Also covers scenarios, lessons and logs from other programs, which all open through the same path. */
   | { readonly kind: 'trace'; readonly text: string }
   | { readonly kind: 'refused'; readonly why: string }
   | { readonly kind: 'nothing' };
@@ -28,7 +28,7 @@ export type Meant =
 const EXPECTED =
   'Expected was one run that Synod saved (a file ending .synod.json), a scenario’s or a lesson’s file, the text of one, or a link to a run.';
 
-/** Files that were dropped, or pasted from a file manager. */
+/** Handles files that were dropped, or pasted from a file manager. */
 export async function takeDropped({ files, folders }: Omit<Brought, 'text'>): Promise<void> {
   const [folder] = folders;
   const [file] = files;
@@ -42,7 +42,7 @@ export async function takeDropped({ files, folders }: Omit<Brought, 'text'>): Pr
 /** A larger drop takes seconds to read, so the grading dialog opens at once and shows that it is reading. */
 const LARGE_DROP_BYTES = 30_000_000;
 
-/** The hand-ins of a class; or what somebody brought by mistake, who is told so, and may mean hand-ins all the same. */
+/** Grades multiple files as submissions. If they do not look like submissions, shows an error with an option to grade them anyway. */
 async function takeMany(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<void> {
   const { filesOf, holdHandIns, readFiles } = await import('../features/homework/submissions/dropped.ts');
   const { addHandIns, takeHandIns } = await import('../features/homework/state/grading.ts');
@@ -75,7 +75,7 @@ export async function takePasted(brought: Brought): Promise<void> {
   else if (meant.kind === 'refused') refuse(meant.why);
 }
 
-/** Judged by its form alone; whether it can be opened is seen when it is. */
+/** Classifies text by its syntax only. The content is validated when it is opened. */
 export function whatIsMeant(text: string): Meant {
   const trimmed = text.trim();
   const link = /[#&]trace=([^&#\s]*)(?:&event=(\d{1,12})\b)?/.exec(unbroken(trimmed));
@@ -98,10 +98,10 @@ export function whatIsMeant(text: string): Meant {
   return { kind: 'nothing' };
 }
 
-// Mail programs break long lines.
+// Rejoins a long URL that an email client wrapped across lines.
 const unbroken = (text: string): string => (/^(https?|file):\/\/[^ \t]*$/.test(text) ? text.replace(/\s+/g, '') : text);
 
-// A question is open: what it asks about must not change.
+// Imports are ignored while a confirmation dialog is open, so that its subject cannot change.
 const busy = (): boolean => useAsking.getState().question !== null;
 
 function refuse(text: string): void {

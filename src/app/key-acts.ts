@@ -1,4 +1,4 @@
-// What each key of the table does. Where a key needs something selected and nothing is, a notice says what to do first.
+// Handlers for the keyboard shortcuts. A shortcut that needs a selection shows a notice if nothing is selected.
 import * as actions from '../ui/state/actions.ts';
 import type * as Bookmarks from '../ui/state/bookmarks.ts';
 import type * as Lecture from '../features/lecture/state/lecture.ts';
@@ -28,7 +28,7 @@ import { focusTarget, nextPart } from './focus.ts';
 
 const fire = (done: Promise<unknown>): void => void done;
 
-/** Their code comes when it is first wanted. */
+/** These modules load on first use. */
 const withBookmarks = (act: (of: typeof Bookmarks) => Promise<void>): void => fire(import('../ui/state/bookmarks.ts').then(act));
 const withWindows = (act: (of: typeof Windows) => Promise<void> | void): void =>
   fire(import('../features/lecture/state/projector-window.ts').then(act));
@@ -119,13 +119,12 @@ export const ACTS: Readonly<Record<Exclude<KeyName, 'node' | 'drawer'>, () => vo
   keys: () => openDialog('keys'),
 };
 
-/** Large letters alone make no lecture: there the cues are plain bookmarks. */
+/** Outside a lecture, even in presenter mode, the cue keys step through bookmarks. */
 function walkCues(direction: 1 | -1): void {
   if (useChoices.getState().lecture === 'off') withBookmarks((b) => b.walkBookmarks(direction));
   else withLecture((l) => (direction === 1 ? l.goOn() : l.goBack()));
 }
 
-/** Selects the node, or nothing where it is selected already. */
 export function selectNode(node: number): void {
   const { frame } = useRunState.getState();
   if (frame?.nodes.some((n) => n.id === node) !== true) return;
@@ -170,7 +169,9 @@ function selectFlight(direction: 1 | -1): void {
   if (next !== null) actions.select({ kind: 'flight', flight: next });
 }
 
-/** The flight after (before) the one selected, in the order in which they arrive, around; the first (last) where none is. */
+/**
+ * Returns the ID of the next or previous in-flight message in arrival order, wrapping around. With no selection, returns the first or last.
+ */
 export function flightAfter(flights: readonly FlightFrame[], selection: Selection | null, direction: 1 | -1): number | null {
   const order = arrivalOrder(flights);
   if (order.length === 0) return null;
@@ -179,7 +180,7 @@ export function flightAfter(flights: readonly FlightFrame[], selection: Selectio
   return order.at(next % order.length)!.id;
 }
 
-/** Out of a text field, to what it stands in; then what is selected; then the drawer. */
+/** Handles Escape by dismissing one thing: the audience view, a focused field, the selection or the drawer. */
 function clear(): void {
   const focused = document.activeElement ?? document.body;
   const { selection, drawer, lecture } = useChoices.getState();
@@ -190,7 +191,7 @@ function clear(): void {
   else if (drawer !== null) closeDrawer();
 }
 
-/** The next key is for the part of the page that the field stands in. */
+/** Moves focus from a field to its enclosing region, which receives the next key. */
 function leaveField(field: HTMLElement): void {
   field.blur();
   field.closest<HTMLElement>('[tabindex="0"]')?.focus();

@@ -15,8 +15,8 @@ const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   ...more,
 });
 
-describe('reading keys', () => {
-  it('finds every name of the table', () => {
+describe('matchShortcut', () => {
+  it('maps key presses to shortcuts', () => {
     expect(readKey(press(' '))).toEqual({ act: 'play' });
     expect(readKey(press('ArrowLeft'))).toEqual({ act: 'back' });
     expect(readKey(press('M', { shiftKey: true }))).toEqual({ act: 'messageBack' });
@@ -28,14 +28,14 @@ describe('reading keys', () => {
     expect(KEY_NAMES).toContain('panels');
   });
 
-  it('has no key that two things are done by', () => {
+  it('binds no key to two shortcuts', () => {
     const pressed = KEY_NAMES.map((name) => keySpec(name)).map(
       ({ key, shift, ctrl }) => `${ctrl ? 'Ctrl ' : ''}${shift ? '⇧ ' : ''}${key}`,
     );
     expect(pressed.filter((key, i) => pressed.indexOf(key) !== i)).toEqual([]);
   });
 
-  it('takes digits for nodes, and with Shift for drawers', () => {
+  it('maps digits to nodes, and Shift with digits to drawers', () => {
     expect(readKey(press('3'))).toEqual({ act: 'node', node: 3 });
     expect(readKey(press('0'))).toBeNull();
     expect(readKey(press('!', { code: 'Digit1', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 0 });
@@ -44,14 +44,14 @@ describe('reading keys', () => {
     expect(readKey(press('=', { code: 'Digit0', shiftKey: true }))).toBeNull();
   });
 
-  it('takes a symbol as printed, whatever it needs on the keyboard at hand', () => {
+  it('matches symbols regardless of the modifiers that the layout needs', () => {
     expect(readKey(press('?', { code: 'Slash', shiftKey: true }))).toEqual({ act: 'keys' });
     // A German keyboard: / is Shift 7, [ is AltGr 8.
     expect(readKey(press('/', { code: 'Digit7', shiftKey: true }))).toEqual({ act: 'filter' });
     expect(readKey(press('[', { code: 'Digit8', ctrlKey: true, altKey: true }))).toEqual({ act: 'slower' });
   });
 
-  it('leaves the browser’s own keys alone', () => {
+  it('ignores browser shortcuts', () => {
     expect(readKey(press('r', { ctrlKey: true }))).toBeNull();
     expect(readKey(press('s', { metaKey: true }))).toBeNull();
     expect(readKey(press('ArrowLeft', { altKey: true }))).toBeNull();
@@ -59,31 +59,31 @@ describe('reading keys', () => {
     expect(readKey(press('e', { ctrlKey: true, altKey: true }))).toBeNull();
   });
 
-  it('repeats steps while the key is held, and nothing else', () => {
+  it('auto-repeats only step shortcuts', () => {
     expect(readKey(press('ArrowRight', { repeat: true }))).toEqual({ act: 'event' });
     expect(readKey(press('x', { repeat: true }))).toBeNull();
     expect(readKey(press(' ', { repeat: true }))).toBeNull();
   });
 });
 
-/** An element that is inside whatever the selector names. */
+/** Creates a fake element whose `closest` matches the given selectors. */
 const inside = (...names: string[]): Pick<Element, 'closest'> => ({
   closest: ((selector: string) => (selector.split(', ').some((s) => names.includes(s)) ? ({} as Element) : null)) as Element['closest'],
 });
 
-describe('what the focused element keeps', () => {
-  it('is everything in menus and dialogs, and all but Escape and F6 in text', () => {
+describe('keys reserved by the focused element', () => {
+  it('are all keys in menus and dialogs, and all but Escape and F6 in text fields', () => {
     expect(keptBy(inside('[role=menu]'), 'x', false)).toBe(true);
     expect(keptBy(inside('[role=dialog]'), 'Escape', false)).toBe(true);
     expect(keptBy(inside('textarea'), 'x', false)).toBe(true);
     expect(keptBy(inside('textarea'), 'Escape', false)).toBe(false);
   });
-  it('is the arrows of a slider, and no letters', () => {
+  it('are the navigation keys on a slider, but not letters', () => {
     expect(keptBy(inside('[role=slider]'), 'ArrowLeft', false)).toBe(true);
     expect(keptBy(inside('[role=slider]'), 'Home', true)).toBe(true);
     expect(keptBy(inside('[role=slider]'), 'x', false)).toBe(false);
   });
-  it('is the space bar of a button reached by keys, not of one that was clicked', () => {
+  it('include Space on a button focused by keyboard, but not on a clicked button', () => {
     expect(keptBy(inside('button'), ' ', false)).toBe(true);
     expect(keptBy(inside('button'), ' ', true)).toBe(false);
     expect(keptBy(inside('button'), 'ArrowLeft', false)).toBe(false);
@@ -91,14 +91,14 @@ describe('what the focused element keeps', () => {
   });
 });
 
-describe('the next message under way', () => {
+describe('findAdjacentFlight', () => {
   const flights = [
     { id: 7, arrivesAt: 30 },
     { id: 8, arrivesAt: 10 },
     { id: 9, arrivesAt: 20 },
   ] as FlightFrame[];
   const at = (flight: number) => ({ kind: 'flight', flight }) as const;
-  it('goes by arrival, around', () => {
+  it('cycles through in-flight messages in arrival order', () => {
     expect(flightAfter(flights, null, 1)).toBe(8);
     expect(flightAfter(flights, null, -1)).toBe(7);
     expect(flightAfter(flights, at(8), 1)).toBe(9);

@@ -1,12 +1,12 @@
-// One handler for every key of the page, from the one table (ui/state/keys.ts). Text fields keep their keys, and so does whatever is moved by
-// arrows (sliders, menus, lists, tabs); a dialog keeps all. What a key then does stands in key-acts.ts.
+// Global key handler, driven by the table in state/shortcuts.ts. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs)
+// keep their own keys. The actions are in shortcut-handlers.ts.
 import { isLetterKey, KEY_NAMES, keySpec, type KeyName, type KeySpec } from '../ui/state/keys.ts';
 import { closeDialog, setEmbed, useChoices } from '../ui/state/choices.ts';
 import { isForClass } from '../ui/state/files.ts';
 import { dismissNotice } from '../ui/state/run-state.ts';
 import { ACTS, openDrawerAt, selectNode } from './key-acts.ts';
 
-/** The parts of a keyboard event that count. */
+/** The `KeyboardEvent` fields used to match shortcuts. */
 export interface KeyPress {
   readonly key: string;
   readonly code: string;
@@ -20,13 +20,13 @@ export interface KeyPress {
 export type Pressed =
   | { readonly act: Exclude<KeyName, 'node' | 'drawer'> }
   | { readonly act: 'node'; readonly node: number }
-  /** From the top, 0 … 7. */
+  /** Zero-based drawer index, counted from the top. */
   | { readonly act: 'drawer'; readonly drawer: number };
 
-/** What the table says of a key, or null. Symbols are taken as printed, however the keyboard's layout reaches them. */
+/** Returns the shortcut for a key press, or null. Symbols match by character, independent of keyboard layout. */
 export function readKey(press: KeyPress): Pressed | null {
   const key = press.key.toLowerCase();
-  // Right Alt on many keyboards is Ctrl and Alt at once; with it, only symbols are meant.
+  // Many keyboards report AltGr as Ctrl+Alt. With AltGr, only symbols match.
   const altGr = press.ctrlKey && press.altKey;
   if ((press.altKey || press.ctrlKey || press.metaKey) && !altGr) return withCommand(press, key);
   if (!press.shiftKey && !altGr && /^[1-9]$/.test(key)) return { act: 'node', node: Number(key) };
@@ -44,7 +44,7 @@ function withCommand(press: KeyPress, key: string): Pressed | null {
 
 const mayRepeat = (act: KeyName, press: KeyPress): boolean => !press.repeat || keySpec(act).repeats === true;
 
-/** Shift counts for letters and named keys; a symbol may need it to be typed at all. */
+/** Shift is compared for letters and named keys, but ignored for symbols, which may need it to be typed. */
 function fits(spec: KeySpec, key: string, shift: boolean, altGr: boolean): boolean {
   if (spec.key !== key || spec.ctrl === true) return false;
   const symbol = key.length === 1 && key !== ' ' && !/[a-z]/.test(key);
@@ -53,7 +53,7 @@ function fits(spec: KeySpec, key: string, shift: boolean, altGr: boolean): boole
 
 const TEXT =
   'textarea, select, [contenteditable]:not([contenteditable="false"]), input:not([type=checkbox], [type=radio], [type=range], [type=button], [type=file])';
-/** A list of the page itself is no list that has opened: it keeps its arrows alone. */
+/** Elements that consume all keys. An inline list (`data-own-keys`), unlike a popup list, consumes only the navigation keys. */
 const KEEPS_ALL = '[role=menu], [role=listbox]:not([data-own-keys]), [role=dialog], [role=alertdialog]';
 const KEEPS_ARROWS =
   '[data-own-keys], [role=slider], [role=separator], [role=radio], [role=tab], [role=option], [role=spinbutton], [role=combobox], [role=grid], [role=tree]';
@@ -61,20 +61,20 @@ const PRESSED_BY_SPACE =
   'button, summary, a[href], input, [role=button], [role=switch], [role=checkbox], [role=radio], [role=tab], [role=combobox]';
 const MOVES: readonly string[] = ['arrowleft', 'arrowright', 'arrowup', 'arrowdown', 'home', 'end', 'pageup', 'pagedown'];
 
-/** What presentation remotes send. In front of a class it goes from cue to cue wherever the focus is; otherwise it scrolls. */
+/** Keys sent by presentation remotes. While presenting, they step through cues regardless of focus; otherwise they scroll. */
 const isRemote = (key: string): boolean => key === 'PageDown' || key === 'PageUp';
 
-/** What the element that has the focus keeps for itself. `clicked`: it has the focus because it was clicked, not because it was reached by keys. */
+/** Whether the focused element handles this key itself. `clicked` is true if it was focused by pointer rather than by keyboard. */
 export function keptBy(target: Pick<Element, 'closest'>, key: string, clicked: boolean): boolean {
   if (target.closest(KEEPS_ALL) !== null) return true;
   const named = key.toLowerCase();
   if (target.closest(TEXT) !== null) return named !== 'escape' && named !== 'f6';
   if (MOVES.includes(named)) return target.closest(KEEPS_ARROWS) !== null;
-  // A button that was clicked a while ago must not swallow "play".
+  // A previously clicked button must not swallow the play shortcut.
   return named === ' ' && !clicked && target.closest(PRESSED_BY_SPACE) !== null;
 }
 
-/** Listens to the whole page. Returns how to stop. */
+/** Installs the global key handlers and returns a function that removes them. */
 export function listenToKeys(): () => void {
   const focus = { byPointer: false };
   const held = new Set<string>();
@@ -85,7 +85,7 @@ export function listenToKeys(): () => void {
     const clicked = focus.byPointer;
     if (event.key === 'Tab' || event.key === 'F6') focus.byPointer = false;
     const { dialog, lecture, letterKeys } = useChoices.getState();
-    // A dialog that is still being loaded cannot close itself.
+    // A dialog that is still loading cannot handle Escape itself.
     if (event.key === 'Escape' && dialog !== null && document.querySelector('[role=dialog]') === null) closeDialog();
     if (event.defaultPrevented || event.isComposing || dialog !== null || lecture === 'projector') return;
     const target = event.target instanceof Element ? event.target : document.body;
@@ -93,7 +93,7 @@ export function listenToKeys(): () => void {
     const pressed = readKey(event);
     if (pressed === null || (!letterKeys && isLetterKey(keySpec(pressed.act)))) return;
     event.preventDefault();
-    // A clicked button would still be pressed when the space bar comes up.
+    // Also cancel the keyup of Space, which would activate the focused button.
     if (event.key === ' ') held.add(' ');
     perform(pressed);
   };
@@ -110,16 +110,16 @@ export function listenToKeys(): () => void {
   };
 }
 
-/** What these lead to does not stand beside stage and time. */
+/** Shortcuts that exit embed mode, because their targets are hidden in it. */
 const LEAVES_EMBED: readonly KeyName[] = ['command', 'diagram', 'filter', 'lessons', 'worlds', 'drawer'];
-/** What leads to a panel or a dialog is not for the class. */
+/** Shortcuts that open a panel or dialog are disabled in the audience view. */
 const isForHall = (act: KeyName): boolean =>
   act === 'present' ||
   act === 'theme' ||
   (keySpec(act).group !== 'Page' && ![...LEAVES_EMBED, 'until', 'branches', 'bookmark'].includes(act));
 
 function perform(pressed: Pressed): void {
-  // What was said of the last key is no answer to this one.
+  // Dismiss the hint from the previous shortcut.
   dismissNotice('key');
   if (useChoices.getState().lecture === 'hall' && !isForHall(pressed.act)) return;
   if (useChoices.getState().embed && LEAVES_EMBED.includes(pressed.act)) setEmbed(false);

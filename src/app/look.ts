@@ -1,8 +1,8 @@
-// Theme and presenter mode as attributes of the root, where the styles read them. index.html does the same once, before the first paint.
+// Sets the theme and presenter mode as root element attributes for the style sheets. index.html does the same once before the first paint.
 import { useChoices } from '../ui/state/choices.ts';
 import { invalidate } from '../ui/state/frame-source.ts';
 
-/** Applies what is chosen, now and whenever it or the system's theme changes. */
+/** Applies the appearance settings, and reapplies them when they or the system theme change. */
 export function applyLook(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const apply = (): void => {
@@ -26,13 +26,13 @@ export function applyLook(): void {
   dark.addEventListener('change', apply);
 }
 
-/** Everything changes at once, not each thing at its own pace. */
+/** Suspends CSS transitions briefly so that all elements change at once. */
 function holdTransitions(root: HTMLElement): void {
   root.dataset['turning'] = '';
   requestAnimationFrame(() => requestAnimationFrame(() => delete root.dataset['turning']));
 }
 
-/** The browser's own bars take the colour of the top line. */
+/** Matches the browser's toolbar color to the page header. */
 function nameThemeColour(root: HTMLElement): void {
   const colour = getComputedStyle(root).getPropertyValue('--surface').trim();
   if (colour === '') return;

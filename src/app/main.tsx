@@ -1,5 +1,4 @@
-// Start-up: fonts, styles, the page, the engine. What is stored is resumed; where nothing is, the first ready world begins and plays.
-//   main → connectEngine → worker: start → resume or fallback → play → frames
+// App entry point. Renders the page and starts the engine, which resumes the stored run or plays the default scenario.
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 import { opensAsProjector } from '../ui/state/alone.ts';
@@ -18,13 +17,13 @@ import { playOnStart } from './playing.ts';
 
 const makeWorker = (): WorkerLike => new Worker(new URL('./engine-worker.ts', import.meta.url), { type: 'module', name: 'synod engine' });
 
-/** `trace`: the run to begin with where none is kept, at its end. */
+/** `trace` is opened at its end if there is no stored run. */
 async function startEngine(trace: string | null = null): Promise<void> {
   watchLeaving();
   watchOthers();
   watchPromise();
   hearProjector();
-  // Not needed to draw the page, so not part of what is loaded first.
+  // Loaded lazily, because the first render does not need these modules.
   const [{ DEFAULT_WORLD }, { startContent }] = await Promise.all([
     import('../core/scenario/worlds.ts'),
     import('../features/lessons/state/content.ts'),

@@ -1,6 +1,5 @@
-// Start-up of the projector's window: the same page without an engine of its own. It shows what the lecturer's window says, and hands it the keys that
-// are pressed here. When that window is closed, this one starts an engine and goes on with the run alone.
-//   lecturer's window → frame, run, view, look → the same stores as everywhere → Hall
+// Entry point of the projector window, which has no engine. It copies the presenter window's messages into the usual stores and forwards
+// key presses. If the presenter window closes, it starts its own engine and continues the run.
 import { useChoices } from '../ui/state/choices.ts';
 import { paintWith } from '../ui/state/connect.ts';
 import { frameSource } from '../ui/state/frame-source.ts';
@@ -13,12 +12,12 @@ import { useRunState } from '../ui/state/run-state.ts';
 import { HALL_TITLE, slugOf, writeAddress } from './address.ts';
 
 const HELLO_MILLIS = 400;
-/** The lecturer's page says every half second that it is there. */
+/** The connection counts as lost after this time. The presenter window sends a heartbeat every 500 ms. */
 const SILENT_MILLIS = 2_000;
-/** The lecturer's page is loaded again, or has gone to another address: so long it is waited for. */
+/** How long to wait for a presenter window that has reloaded or navigated away. */
 const PATIENCE_MILLIS = 12_000;
 
-/** `start`: starts an engine in this window; with the run as a trace, where no browser keeps it. */
+/** Runs this window as the projector. `start` starts a local engine, with the run's trace if the run is not persisted. */
 export function beProjector(start: (trace: string | null) => Promise<void>): void {
   const lecturer = window.opener as Window | null;
   if (lecturer === null) return goOnAlone(start, null);
@@ -64,7 +63,7 @@ function take(word: ToProjector): void {
   else if ('look' in word) useChoices.setState(word.look);
 }
 
-/** The same moment, by an engine of this window's own; the lecture goes on in it. */
+/** Starts a local engine and continues the lecture from the same position. */
 function goOnAlone(start: (trace: string | null) => Promise<void>, trace: string | null): void {
   const { run, frame, live } = useRunState.getState();
   const { revealed } = useClassView.getState();

@@ -1,4 +1,3 @@
-// What a stand-alone page asks of the engine: to begin with a trace, at a moment of it, and to stand still where the recording ends.
 import { describe, expect, it } from 'vitest';
 import { openNothing } from '../runtime/storage/in-memory.ts';
 import { Device, Page, SCENARIO } from '../runtime/host/testing.ts';
@@ -19,8 +18,8 @@ const begins = (text: string, event: number | null = null) => ({
   fallback: { title: 'A ready world', scenario: SCENARIO, trace: { name: 'The run in this page', text, event } },
 });
 
-describe('a page that holds a run', () => {
-  it('begins with it, at the moment asked for; what was there is all there', async () => {
+describe('standalone page', () => {
+  it('opens the embedded trace at the requested event with the full recording', async () => {
     const { text, digest, tip } = await recorded();
     const page = await Page.open(new Device(), begins(text, 40));
     expect([page.run.title, page.frame.frame.event, page.frame.live]).toEqual(['A cluster', 40, false]);
@@ -31,7 +30,7 @@ describe('a page that holds a run', () => {
     expect(page.said.filter((m) => m.type === 'notice')).toEqual([]);
   });
 
-  it('stands still where the recording ends; playing once more goes on from there', async () => {
+  it('stops at the end of the recording and continues when played again', async () => {
     const { text, digest, tip } = await recorded();
     const page = await Page.open(new Device(), begins(text, 0));
     await page.ask('play', { speed: 10, toTip: true });
@@ -44,7 +43,7 @@ describe('a page that holds a run', () => {
     expect(page.run.tipEvent).toBeGreaterThan(tip);
   });
 
-  it('whose run is damaged says where, and begins a ready world', async () => {
+  it('reports a damaged trace and opens a built-in scenario instead', async () => {
     const { text } = await recorded();
     const page = await Page.open(new Device(), begins(text.slice(0, text.length / 2)));
     expect(page.run.title).toBe('A ready world');
@@ -53,7 +52,7 @@ describe('a page that holds a run', () => {
     expect(notice?.text).toMatch(/^Line \d+ ends too soon.*“A ready world” begins in its place\.$/);
   });
 
-  it('keeps it in memory, and has nothing to report of that', async () => {
+  it('stores the run in memory without a notice', async () => {
     const said: unknown[] = [];
     const { store, found } = await openNothing().open(null, {
       replay: () => Promise.reject(new Error('nothing is stored')),

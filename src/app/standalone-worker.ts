@@ -1,5 +1,5 @@
-// The worker's entry in a stand-alone page: the engine with a store that keeps nothing, or, by its name, what works beside the engine; so that the page
-// holds the rules once.
+// Worker entry point of the standalone page. The worker's name selects a background job or the engine with non-persistent storage, so the
+// page embeds the simulator only once.
 import { openNothing } from '../runtime/storage/in-memory.ts';
 import { serveExports } from '../features/export/job/serve-exports.ts';
 import { makeExplore } from '../features/explore/job/explore.ts';

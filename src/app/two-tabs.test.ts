@@ -1,4 +1,4 @@
-// Tabs that share one browser profile. Each has its own copy of the page's modules and its own engine, over the real stores.
+// Simulates tabs that share one browser profile. Each tab has its own module instances and engine, and uses the real stores.
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WORLDS } from '../core/scenario/worlds.ts';
@@ -18,7 +18,7 @@ vi.doMock('./run-storage.ts', () => ({ askRunStorage }));
 const CALM = WORLDS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
 
-/** Like a real worker, it drops the messages that it has not received when it is terminated. */
+/** Creates a fake worker that, like a real one, drops undelivered messages when terminated. */
 function makeWorker(): WorkerLike {
   let alive = true;
   const host = makeRouter({
@@ -95,10 +95,10 @@ async function backUp(tab: Tab): Promise<Blob> {
   return downloads.pop()!;
 }
 
-/** Everything that the user made and did not delete. */
+/** Model of all content that the user has created and not deleted. */
 class Expected {
   readonly lessons = new Set<string>();
-  /** By run ID: texts that the stored run must contain, by field. */
+  /** Texts that each stored run must contain, keyed by run ID and then by field. */
   readonly runs = new Map<string, Record<string, string>>();
   readonly answers: Record<string, number> = {};
   attempts = 0;
@@ -204,7 +204,7 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   },
 };
 
-it('keeps everything that the user made and did not delete, and so does a backup', async () => {
+it('preserves all undeleted user content, in storage and in a backup', async () => {
   const step = fc.tuple(fc.nat(1), fc.constantFrom('editLesson', ...Object.keys(ACTIONS)), fc.nat(59));
   await fc.assert(
     fc.asyncProperty(fc.noBias(fc.array(step, { minLength: 40, maxLength: 40 })), async (steps) => {
@@ -269,8 +269,8 @@ it('asks again before deleting a run that cannot be copied for undo', async () =
   await expect.poll(listRuns).toHaveLength(1);
 });
 
-describe('own lessons', () => {
-  it('get one copy, not one per save, from a tab that still runs the earlier release', async () => {
+describe('user lessons', () => {
+  it('are imported once, not once per save, from a tab that runs the previous release', async () => {
     const tab = await openTab();
     for (const text of ['# A', '# A b', '# A b c']) {
       localStorage.setItem('synod.lessons', JSON.stringify({ state: { lessons: [{ id: 'own-1', name: 'a', text }] } }));
@@ -282,13 +282,13 @@ describe('own lessons', () => {
     expect(tab.lessons().map(({ text }) => text)).toEqual(['# A b c']);
   });
 
-  it('have no limit on their number', async () => {
+  it('are not limited in number', async () => {
     const tab = await openTab();
     for (let i = 0; i < 51; i++) tab.addOwnLesson({ name: `l${i}`, text: `# ${i}` });
     expect((await reload(tab)).lessons()).toHaveLength(51);
   });
 
-  it('are replaced by a file without a question only if they were never edited', async () => {
+  it('are replaced by a file without confirmation only if they were never edited', async () => {
     const tab = await openTab();
     const plan = (name: string, text: string): string => tab.planLessonImport(name, text).action;
     const id = tab.addOwnLesson({ name: 'a', text: '# A\none', imported: true });

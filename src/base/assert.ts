@@ -1,20 +1,20 @@
-// A broken assumption is a bug: it stops the engine at the event where it shows. On in production.
+// Assertions stay enabled in production, so that a bug stops the engine at the event that exposes it.
 
-/** The engine found itself in a state that its rules exclude. */
+/** Thrown when an internal invariant is violated. */
 export class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';
 }
 
 /**
- * Stops with the values that contradict the assumption.
- * @throws AssertionFailure when `condition` is false.
+ * Checks an invariant. `values` is appended to the error message as JSON.
+ * @throws AssertionFailure if `condition` is false.
  */
 export function assert(condition: boolean, assumption: string, values?: unknown): asserts condition {
   if (condition) return;
   throw new AssertionFailure(values === undefined ? assumption : `${assumption}: ${JSON.stringify(values)}`);
 }
 
-/** Marks a case that the types exclude. */
+/** Exhaustiveness check for a case that the types rule out. */
 export function assertNever(value: never): never {
   throw new AssertionFailure(`unexpected value: ${JSON.stringify(value)}`);
 }

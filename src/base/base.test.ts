@@ -1,4 +1,3 @@
-// The base: order of the queue, shared chunks, random streams, digests.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Chunked } from './chunked.ts';
@@ -8,7 +7,7 @@ import { below, between, chance, cloneStream, makeStream, nextWord } from './prn
 import { nameOf, YOU } from './units.ts';
 
 describe('heap', () => {
-  it('pops in the total order, whatever the order of pushing', () => {
+  it('pops items in sorted order regardless of insertion order', () => {
     const item = fc.record({ at: fc.nat(20), rank: fc.nat(2) });
     fc.assert(
       fc.property(fc.array(item), (items) => {
@@ -22,7 +21,7 @@ describe('heap', () => {
     );
   });
 
-  it('stays a heap when an item is taken out of the middle', () => {
+  it('keeps the heap order when an item is removed from the middle', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(50), { minLength: 1 }), fc.nat(), (ats, which) => {
         const heap = new Heap<Ordered>();
@@ -44,7 +43,7 @@ describe('chunked array', () => {
     fc.record({ kind: fc.constant('clone' as const), index: fc.nat(300), value: fc.nat() }),
   );
 
-  it('behaves as an array, and clones never see one another’s changes', () => {
+  it('behaves like an array and isolates clones from each other', () => {
     fc.assert(
       fc.property(fc.array(act, { maxLength: 60 }), (acts) => {
         let real = new Chunked<number>();
@@ -53,7 +52,7 @@ describe('chunked array', () => {
         const frozen: { copy: Chunked<number>; model: (number | undefined)[] }[] = [];
         for (const a of acts) {
           if (a.kind === 'set') {
-            if (a.index < floor) continue; // what is let go is not written again
+            if (a.index < floor) continue; // Discarded indices are never written again.
             real.set(a.index, a.value);
             while (model.length <= a.index) model.push(undefined);
             model[a.index] = a.value;
@@ -80,7 +79,7 @@ describe('chunked array', () => {
 });
 
 describe('random streams', () => {
-  it('are the same for the same seed and name, and unrelated otherwise', () => {
+  it('are equal for the same seed and name, and differ otherwise', () => {
     const words = (seed: number, name: string): number[] => {
       const s = makeStream(seed, name);
       return [nextWord(s), nextWord(s), nextWord(s)];
@@ -90,13 +89,13 @@ describe('random streams', () => {
     expect(words(1, 'a')).not.toEqual(words(2, 'a'));
   });
 
-  it('a clone goes on by itself', () => {
+  it('advance independently after cloning', () => {
     const s = makeStream(7, 'x');
     const copy = cloneStream(s);
     expect(nextWord(copy)).toBe(nextWord(s));
   });
 
-  it('stay in their bounds', () => {
+  it('return values within their bounds', () => {
     const s = makeStream(3, 'bounds');
     for (let i = 0; i < 2000; i++) {
       expect(below(s, 7)).toBeLessThan(7);
@@ -109,7 +108,7 @@ describe('random streams', () => {
 });
 
 describe('digest', () => {
-  it('tells orders and values apart', () => {
+  it('depends on the values and their order', () => {
     const of = (...values: number[]): number => {
       const d = makeDigest();
       for (const v of values) mix(d, v);
@@ -123,8 +122,8 @@ describe('digest', () => {
   });
 });
 
-describe('names', () => {
-  it('are n for nodes, you and c for clients', () => {
+describe('address names', () => {
+  it('use n for nodes, and you or c for clients', () => {
     expect([nameOf(3), nameOf(YOU), nameOf(YOU + 2)]).toEqual(['n3', 'you', 'c2']);
   });
 });

@@ -1,21 +1,20 @@
-// An array in chunks that copies share until one of them writes: what makes a keyframe of a long log cheap.
-// Indices start at 0. A chunk is copied by whoever first writes to it after a clone.
+// Copy-on-write chunks make keyframes of long logs cheap: a chunk is copied on the first write after a clone.
 
 const SHIFT = 6;
 const SIZE = 1 << SHIFT;
 const MASK = SIZE - 1;
 
-/** A growing array whose clones share what neither has changed. Owned; copy with `clone()`. */
+/** A growable, zero-indexed array whose clones share unmodified chunks. Mutable; copy with `clone()`. */
 export class Chunked<T> {
-  /** From chunk number `first` on. Those below are let go, and cost no clone anything. */
+  /** Chunks starting at chunk number `first`. Earlier chunks are discarded and add nothing to the cost of cloning. */
   private chunks: (T | undefined)[][] = [];
   private first = 0;
-  /** Chunks below this number may be shared with a clone, unless `own` holds them. */
+  /** Chunks below this number may be shared with a clone, unless they are listed in `own`. */
   private sharedBelow = 0;
   private own = new Set<number>();
   private count = 0;
 
-  /** One more than the highest index ever set, or what `truncate` left. */
+  /** The highest index ever set plus one, unless reduced by `truncate`. */
   get length(): number {
     return this.count;
   }
@@ -24,7 +23,7 @@ export class Chunked<T> {
     return index < this.count ? this.chunks[(index >> SHIFT) - this.first]?.[index & MASK] : undefined;
   }
 
-  /** Does nothing where chunks are let go. */
+  /** Writes to a discarded chunk are ignored. */
   set(index: number, value: T | undefined): void {
     const c = index >> SHIFT;
     if (c < this.first) return;
@@ -37,19 +36,19 @@ export class Chunked<T> {
     this.set(this.count, value);
   }
 
-  /** Drops everything from `length` on. */
+  /** Removes all items at index `length` and above. */
   truncate(length: number): void {
     if (length >= this.count) return;
     const keep = (length + MASK) >> SHIFT;
     this.count = length;
-    if (length >> SHIFT < this.first) [this.first, this.chunks] = [length >> SHIFT, [[]]]; // into what was let go
+    if (length >> SHIFT < this.first) [this.first, this.chunks] = [length >> SHIFT, [[]]]; // The new end lies in a discarded chunk.
     this.chunks.length = keep - this.first;
     if ((length & MASK) !== 0) this.mine(keep - 1).length = length & MASK;
     if (this.sharedBelow > keep) this.sharedBelow = keep;
     for (const c of this.own) if (c >= keep) this.own.delete(c);
   }
 
-  /** Lets go of every item below `index`, whole chunks at a time; the length stays. Reading one of them gives undefined. */
+  /** Discards all items below `index` without changing the length. Discarded items read as undefined. */
   forget(index: number): void {
     const end = Math.min(index, this.count);
     const whole = end >> SHIFT;

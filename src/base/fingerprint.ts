@@ -10,5 +10,5 @@ const canonicalJson = (value: unknown): string => JSON.stringify(value ?? null, 
 
 export const equalJson = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
 
-/** 14 hexadecimal digits. Backup files contain fingerprints, so the result must never change. */
+/** Returns a checksum of 14 hexadecimal digits. Backup files contain fingerprints, so the result must never change. */
 export const fingerprint = (value: unknown): string => printDigest(digestText(canonicalJson(value)));

@@ -1,4 +1,3 @@
-// Any graph comes back as it was: shapes, classes, shared objects, odd numbers.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readGraph, shapesIn, writeGraph } from './graph-text.ts';
@@ -14,8 +13,8 @@ class Point {
 const CLASSES = { Point };
 const again = (value: unknown): unknown => readGraph(writeGraph(value, CLASSES), CLASSES);
 
-describe('a graph as text', () => {
-  it('comes back, whatever data it is', () => {
+describe('object graph serialization', () => {
+  it('round-trips arbitrary data', () => {
     const value = fc.letrec((tie) => ({
       any: fc.oneof(
         { maxDepth: 4 },
@@ -37,7 +36,7 @@ describe('a graph as text', () => {
     );
   });
 
-  it('keeps classes, what is shared, and circles', () => {
+  it('preserves classes, shared references and cycles', () => {
     const point = new Point().moved(2);
     point.next = new Point();
     point.next.next = point;
@@ -48,12 +47,12 @@ describe('a graph as text', () => {
     expect(found.a.moved(0)).toEqual(point);
   });
 
-  it('refuses what is no data: a function, an instance of an unknown class', () => {
+  it('rejects functions and instances of unknown classes', () => {
     expect(() => writeGraph({ f: () => 1 }, CLASSES)).toThrow(/a graph holds data/);
     expect(() => writeGraph([new Point()], {})).toThrow(/known classes only/);
   });
 
-  it('tells how its objects look', () => {
+  it('lists the object shapes in a serialized graph', () => {
     expect(shapesIn(writeGraph([{ a: 1, b: { a: 2 } }, new Point()], CLASSES))).toEqual([' a', ' a b', 'Map', 'Point x next', 'Set', '[]']);
   });
 });

@@ -1,11 +1,12 @@
-// Any graph of plain objects, arrays, maps, sets and instances of known classes as one text, and back. Shared objects stay shared, so that what
-// comes back behaves as what went in. For snapshots: quick, and read only by the code that wrote it. Who else reads the text must not trust it.
+// Serializes graphs of plain objects, arrays, maps, sets and instances of known classes, preserving shared references. Intended for
+// snapshots: it is fast and does not validate, so the text must be read only by the code that wrote it. Any other reader must treat the
+// text as untrusted.
 import { assert } from './assert.ts';
 
-/** The classes whose instances may occur, by the name that stands for them in the text. */
+/** The serializable classes, keyed by their name in the serialized text. */
 export type Classes = Readonly<Record<string, new (...args: never[]) => object>>;
 
-/** How objects of one kind look: a class or a container, and the names of the fields. */
+/** An object's class or container type, followed by its field names. */
 type Shape = readonly [kind: string, ...fields: string[]];
 
 const PLAIN = '';
@@ -13,7 +14,7 @@ const ARRAY = '[]';
 const MAP = 'Map';
 const SET = 'Set';
 
-/** Numbers that JSON has no word for, and undefined. */
+/** Values that JSON cannot represent. */
 const ODD: readonly (readonly [string, unknown])[] = [
   ['undefined', undefined],
   ['NaN', NaN],
@@ -22,10 +23,10 @@ const ODD: readonly (readonly [string, unknown])[] = [
   ['-0', -0],
 ];
 
-// A value is itself, if JSON has it and it is no object. An object is [shape, ...values] where it is first met; [-1 - n] refers to the nth object
-// that was met; ['NaN'] and the like are odd values.
+// Encoding: JSON primitives are written as is. The first occurrence of an object is [shape, ...values], and [-1 - n] refers back to the nth
+// object visited. Special values are written as ['NaN'] and so on.
 
-/** @throws AssertionFailure at a function, or at an instance of a class that is not known. */
+/** @throws AssertionFailure if the graph contains a function or an instance of an unknown class. */
 export function writeGraph(root: unknown, classes: Classes): string {
   const names = new Map<object, string>(Object.entries(classes).map(([name, c]) => [c.prototype as object, name]));
   const met = new Map<object, number>();
@@ -80,7 +81,10 @@ function odd(value: unknown): readonly [string] {
   return [ODD.find(([, v]) => Object.is(v, value))![0]];
 }
 
-/** What `writeGraph` was given. @throws where the text is not one of its own, or has a class that is not known. */
+/**
+ * Inverse of `serializeGraph`.
+ * @throws if the text is malformed or names an unknown class.
+ */
 export function readGraph(text: string, classes: Classes): unknown {
   const [keys, body] = JSON.parse(text) as [string[], unknown];
   const shapes = keys.map((key) => key.split(' ') as unknown as Shape);
@@ -117,5 +121,5 @@ export function readGraph(text: string, classes: Classes): unknown {
   return read(body);
 }
 
-/** How the objects in a text look, one line each, sorted: what must not change where older texts are to be read. */
+/** Returns the sorted object shapes in a serialized graph. The shapes must not change while older texts have to stay readable. */
 export const shapesIn = (text: string): readonly string[] => [...(JSON.parse(text) as [string[], unknown])[0]].sort();

@@ -1,17 +1,17 @@
-// The queue of what is to happen: a binary heap under a total order (T3), so that equal worlds pop equal events.
+// The event queue: a binary heap with a total order (T3), so that equal worlds pop events in the same order.
 
-/** What the queue orders by: time, then rank, then the order of scheduling. No two items are equal. */
+/** Sort key of the event queue: time, then rank, then scheduling order. No two keys are equal. */
 export interface Ordered {
   readonly at: number;
   readonly rank: number;
   readonly sequence: number;
 }
 
-/** Whether a comes before b. Total, since sequence numbers differ. */
+/** Whether `a` sorts before `b`. The order is total because sequence numbers are unique. */
 export const comesBefore = (a: Ordered, b: Ordered): boolean =>
   a.at !== b.at ? a.at < b.at : a.rank !== b.rank ? a.rank < b.rank : a.sequence < b.sequence;
 
-/** A min-heap. Owned; copy with `clone()`, which shares the items. */
+/** A min-heap. Mutable; copy with `clone()`, which shares the items. */
 export class Heap<T extends Ordered> {
   private items: T[] = [];
 
@@ -43,7 +43,7 @@ export class Heap<T extends Ordered> {
     return top;
   }
 
-  /** Takes out the first item that `wanted` accepts; linear, for acts of a person. */
+  /** Removes the first item that matches `predicate`. Takes linear time, so it is intended for user actions. */
   remove(wanted: (item: T) => boolean): T | undefined {
     const i = this.items.findIndex(wanted);
     if (i < 0) return undefined;

@@ -1,9 +1,9 @@
-// The word that somebody may have meant, among those that there are: the nearest by letters put in, left out, changed, or in the wrong order.
+// Spelling suggestions based on edit distance.
 
-/** So many letters in one that differ. */
+/** One typo is tolerated per this many letters. */
 const LETTERS_PER_MISTAKE = 3;
 
-/** Null: none is near. The first of several that are equally near. */
+/** Returns the closest candidate (the first in case of a tie), or null if none is close enough. */
 export function nearestWord(word: string, among: readonly string[]): string | null {
   const most = Math.floor(word.length / LETTERS_PER_MISTAKE);
   let best: string | null = null;
@@ -15,7 +15,7 @@ export function nearestWord(word: string, among: readonly string[]): string | nu
   return best;
 }
 
-/** Between two words, row by row of the table of their beginnings; two letters that have changed places are one mistake. */
+/** Edit distance, computed row by row. Swapping two adjacent letters counts as one edit. */
 function distance(a: string, b: string): number {
   let before: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);

@@ -1,5 +1,5 @@
-// The value below which so many per cent of a sample lie: one rule for every latency that is shown.
+// The single percentile definition used for every displayed latency.
 
-/** Requires the smallest first. Null: there are none. */
+/** Requires ascending order. Returns null for an empty sample. */
 export const percentileOf = (sorted: readonly number[], percent: number): number | null =>
   sorted[Math.min(sorted.length - 1, Math.floor((sorted.length * percent) / 100))] ?? null;

@@ -1,4 +1,4 @@
-// What may be refused without being a bug: user text, files, stored rows. The refusal says what was found and what was expected.
+// Result type for expected failures, such as invalid user input, files or stored rows.
 
 export interface Ok<T> {
   readonly ok: true;
@@ -6,7 +6,7 @@ export interface Ok<T> {
 }
 export interface Refusal {
   readonly ok: false;
-  /** One sentence for a person: where, what was found, what was expected. */
+  /** A one-sentence message for the user: the location, the value found and the value expected. */
   readonly error: string;
 }
 export type Result<T> = Ok<T> | Refusal;

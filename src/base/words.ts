@@ -1,37 +1,37 @@
-// Numbers and lists in words, the same on the page, in event sentences and on the command line.
+// Number and list formatting shared by the page, event descriptions and the CLI.
 import { grouped, nameOf, type Micros, type NodeId } from './units.ts';
 
-/** `1 vote`, `2,400 votes`. */
+/** Formats a count with its noun: `1 vote`, `2,400 votes`. */
 export const plural = (n: number, one: string, several = `${one}s`): string => `${grouped(n)} ${n === 1 ? one : several}`;
 
-/** `a`, `a and b`, `a, b and c`; beyond `limit` items `a, b, c and 4 more`. */
+/** Joins words as `a, b and c`, or as `a, b, c and 4 more` if there are more than `limit`. */
 export function joinWords(words: readonly string[], limit = Infinity): string {
   if (words.length > limit) return `${words.slice(0, limit - 1).join(', ')} and ${grouped(words.length - limit + 1)} more`;
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)!}`;
 }
 
-/** A span in the unit that suits it, to three figures: `40 µs`, `1.5 ms`, `2 s`. */
+/** Formats a duration in a suitable unit, to three significant digits: `40 µs`, `1.5 ms`, `2 s`. */
 export function formatSpan(micros: number): string {
   if (micros < 1000) return `${Math.round(micros)} µs`;
   const [n, unit] = micros < 1_000_000 ? [micros / 1000, 'ms'] : [micros / 1_000_000, 's'];
   return `${n >= 100 ? grouped(Math.round(n)) : Number(n.toPrecision(3))} ${unit}`;
 }
 
-/** `n1`, `n1 and n2`, `n1, n2 and n3`. */
+/** Formats node IDs as `n1, n2 and n3`. */
 export function listNodes(nodes: readonly NodeId[]): string {
   return joinWords(nodes.map(nameOf));
 }
 
-/** `{n1 n2 n4}`, as an entry of the log is written. */
+/** Formats a membership as it appears in a log entry: `{n1 n2 n4}`. */
 export const membersText = (members: readonly NodeId[]): string => `{${members.map((n) => `n${n}`).join(' ')}}`;
 
-/** `850 µs`, `31.2 ms`, `400 ms`, `12.5 s`: a span that is not rounded below ten seconds, for sentences whose times must add up. */
+/** Formats a duration without rounding below ten seconds, for text in which times must add up: `850 µs`, `31.2 ms`, `12.5 s`. */
 export function exactSpan(micros: Micros): string {
   if (micros < 1000) return `${micros} µs`;
   return micros < 10_000_000 ? `${thousandths(micros)} ms` : `${thousandths(Math.round(micros / 1000))} s`;
 }
 
-// 31200 → `31.2`.
+// Formats 31200 as `31.2`.
 function thousandths(n: number): string {
   const rest = n % 1000;
   const whole = grouped(Math.floor(n / 1000));

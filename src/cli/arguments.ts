@@ -1,4 +1,5 @@
-// Command-line parsing for the CLI and the developer tools. Node's `parseArgs` splits the arguments; this module checks them and words the errors.
+// Command-line parsing for the CLI and the developer tools. Node's `parseArgs` splits the arguments; this module validates them and formats
+// the errors.
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { nearestWord } from '../base/nearest.ts';

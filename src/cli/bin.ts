@@ -1,4 +1,4 @@
-// `synod`, as the installed package has it: the same command line as `npm run synod --`; without a command it opens the laboratory.
+// Entry point of the installed `synod` command, equivalent to `npm run synod --`. Without a subcommand, it opens the laboratory.
 import { commandLine } from './main.ts';
 
 await commandLine('synod');

@@ -1,11 +1,11 @@
-// The built page, dist/. An installed Synod has it; in a checkout that has none, it is built first.
+// Locates the built app in dist/. An installed package includes it; a checkout builds it on first use.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Refused } from '../runtime/host/refused.ts';
 import { TOP } from './top-folder.ts';
 
-/** The path of one of its files. @throws Refused where it is not there and cannot be built */
+/** Returns the path of a file in dist/. Throws if the file is missing and the build does not produce it. */
 export function builtFile(name: string): string {
   const path = join(TOP, 'dist', name);
   if (!existsSync(path)) buildPage();
@@ -13,7 +13,7 @@ export function builtFile(name: string): string {
   return path;
 }
 
-// Its words go where progress goes: standard output may be the result.
+// Build output goes to stderr, because stdout may carry the command's result.
 function buildPage(): void {
   process.stderr.write('The app is built first, once.\n');
   spawnSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'], { cwd: TOP, stdio: ['ignore', 2, 2] });

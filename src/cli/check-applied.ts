@@ -1,14 +1,14 @@
-// What nodes apply, by the lines alone: every slot in order, once; the results are those of a small machine of the checker's own; digests of the
-// same slot are equal; each command takes effect once; nobody is answered before a command was applied.
+// Checks state machine application from event lines alone: slots are applied in order and once, results match the checker's reference
+// machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
 import { compareResults, OwnMachine } from './own-machine.ts';
 import type { Applied, Header, Line, LineOf, Report } from './event-file.ts';
 
-/** One owner, for one run. */
+/** Mutable. Use one instance per run. */
 export class AppliedRules {
   private readonly next = new Map<string, number>();
   private readonly digests = new Map<number, string>();
   private readonly members = new Map<number, string>();
-  /** Session → its highest sequence that any node has applied. */
+  /** For each session, the highest sequence number that any node has applied. */
   private readonly applied = new Map<number, number>();
   private readonly machine = new OwnMachine();
   private readonly expected = new Map<number, readonly Applied[]>();
@@ -24,7 +24,7 @@ export class AppliedRules {
   }
 
   take(line: Line): void {
-    if ((line.kind === 'install' || line.kind === 'checkpoint') && this.witnesses.includes(line.node)) return; // it holds no state
+    if ((line.kind === 'install' || line.kind === 'checkpoint') && this.witnesses.includes(line.node)) return; // A witness holds no state.
     if (line.kind === 'apply') this.apply(line);
     else if (line.kind === 'restart') this.next.set(line.node, line.checkpoint + 1);
     else if (line.kind === 'install') this.next.set(line.node, line.index + 1);
@@ -34,7 +34,7 @@ export class AppliedRules {
     if (line.kind === 'install' || line.kind === 'checkpoint') this.digest(line, line.index, line.digest);
   }
 
-  /** Whether the command may have taken effect: a system may write no line of what it applies. */
+  /** Whether the command may have taken effect. Always true for a system that logs no `apply` lines. */
   mayHaveRun(session: number, sequence: number): boolean {
     return this.applied.size === 0 || this.hasApplied(session, sequence);
   }
@@ -85,7 +85,7 @@ export class AppliedRules {
     this.members.set(line.slot, text);
   }
 
-  // A read that goes around the log is not applied by anybody.
+  // Reads that bypass the log are never applied, so they are exempt.
   private reply({ message: m, ...line }: LineOf<'send'>): void {
     if (m.type !== 'Reply' || m.mode !== 'log' || this.begun || this.hasApplied(m.session, m.sequence)) return;
     this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered; nobody has applied it.`);

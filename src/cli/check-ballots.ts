@@ -1,6 +1,6 @@
-// Ballots by the lines alone: promises only rise, a ballot proposes one entry for a slot, whoever leads has a quorum of promises and proposes
-// again what they report, and what is called chosen has a quorum of synced votes and is the same everywhere. A quorum of synced votes for one
-// ballot makes an entry chosen, whoever knows it.
+// Checks ballot rules from event lines alone: promises never decrease, a ballot proposes one entry per slot, a leader has a quorum of
+// promises and re-proposes the entries they report, and a chosen entry has a quorum of synced votes and is the same everywhere. A quorum of
+// synced votes in one ballot makes an entry chosen, even if no node knows it.
 import {
   compareBallots,
   higher,
@@ -20,28 +20,28 @@ type PromiseMessage = Extract<Message, { type: 'Promise' }>;
 
 interface Votes {
   readonly entry: Entry;
-  /** Whose votes have ever been synced. */
+  /** Nodes that have synced this vote at any time. */
   readonly who: Set<string>;
 }
 
-/** One owner, for one run. */
+/** Mutable. Use one instance per run. */
 export class BallotRules {
   private readonly promised = new Map<string, Ballot>();
   private readonly flying = new Map<number, { readonly from: string; readonly message: PromiseMessage }>();
-  /** By ballot: who promised it to its owner, and with which votes. */
+  /** Promises delivered to each ballot's owner, keyed by ballot and then by sender. */
   private readonly promises = new Map<Ballot, Map<string, PromiseMessage>>();
-  /** By ballot, what its leader must propose again. */
+  /** Entries that each ballot's leader must re-propose, keyed by ballot and then by slot. */
   private readonly reported = new Map<Ballot, Map<number, { readonly ballot: Ballot; readonly entry: string }>>();
   private readonly proposed = new Map<string, string>();
-  /** By slot and ballot. */
+  /** Synced votes, keyed by slot and then by ballot. */
   private readonly votes = new Map<number, Map<Ballot, Votes>>();
   private readonly chosen = new Map<number, string>();
   private readonly configurations: Configuration[];
-  /** The run begins from disks: what was promised before, and chosen by votes that are cut, is not known. */
+  /** True if the run starts from existing disks. Earlier promises, and entries chosen by truncated votes, are then unknown. */
   private readonly begun: boolean;
   private readonly report: Report;
   private readonly header: Header;
-  /** What a quorum is called in a report. */
+  /** The word used in reports: "majority" or "quorum". */
   private readonly quorum: string;
 
   constructor(header: Header, report: Report) {
@@ -52,7 +52,7 @@ export class BallotRules {
     this.begun = header.disks?.some((rows) => rows.length > 1) ?? false;
   }
 
-  /** A record is on a disk. What is there from the start is judged by `begin`, when all of it is known. */
+  /** Called when a record becomes durable. Records on the initial disks are evaluated later, by `begin`. */
   onDurable(node: string, record: DiskRecord, line: Line | null): void {
     if (record.type === 'checkpoint' && line === null) this.configurations.push(...(record.checkpoint.configurations ?? []));
     if (record.type !== 'vote') return;
@@ -65,7 +65,7 @@ export class BallotRules {
     if (line !== null) this.count(slot, votes, line);
   }
 
-  /** After the disks that the run begins from, before its first line: what they make chosen, slot by slot. */
+  /** Determines which entries the initial disks make chosen. Call after loading them and before the first line. */
   begin(): void {
     for (const slot of [...this.votes.keys()].sort((a, b) => a - b))
       for (const votes of this.votes.get(slot)!.values()) {
@@ -155,7 +155,7 @@ export class BallotRules {
     this.proposed.set(key, text);
   }
 
-  // The first time that anybody calls a slot chosen, a quorum's votes of one ballot must be on disks.
+  // When a slot is first reported as chosen, a quorum of votes in one ballot must be durable.
   private backed(line: LineOf<'chosen'>): void {
     if (this.begun || this.chosen.has(line.slot)) return;
     const members = this.membersFor(line.slot);
@@ -164,7 +164,7 @@ export class BallotRules {
       this.report('quorum', line, `${line.node} takes slot ${line.slot} as chosen; no ${this.quorum} of votes for it is synced.`);
   }
 
-  // The header's sizes hold for as many members as it names.
+  // The header's quorum sizes apply only to configurations with as many members as the header lists.
   private isQuorum(phase: 'phase1' | 'phase2', who: ReadonlySet<string>, members: readonly string[]): boolean {
     const size = members.length === this.header.members.length ? this.header.quorums?.[phase] : undefined;
     return members.filter((m) => who.has(m)).length >= (size ?? Math.floor(members.length / 2) + 1);
@@ -177,7 +177,7 @@ export class BallotRules {
     return members;
   }
 
-  // Whether these votes make their entry chosen.
+  // Records the entry as chosen and returns true if the votes form a quorum.
   private count(slot: number, { entry, who }: Votes, line: Pick<Line, 'event'>): boolean {
     if (!this.isQuorum('phase2', who, this.membersFor(slot))) return false;
     const text = textOf(entry);

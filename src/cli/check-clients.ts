@@ -1,5 +1,5 @@
-// Linearizability of what the clients saw, by the lines alone: for each key, is there an order of its operations, each at one moment between
-// its request and its answer, that gives every answer? A search with memory (after Wing and Gong, and Lowe), one key at a time.
+// Checks linearizability from event lines alone. For each key, searches for an order of operations, each taking effect between its request
+// and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
 import { runOn, type Item } from './own-machine.ts';
 import type { Line, LineOf, Operation, Report, Result } from './event-file.ts';
 
@@ -7,23 +7,23 @@ interface Call {
   readonly line: Line;
   readonly operation: Operation;
   readonly invoked: number;
-  /** Infinity: never answered; then it may have taken effect at any time, or never. */
+  /** Event number of the reply. Infinity if unanswered, in which case the call may have taken effect at any time or never. */
   answered: number;
   result: Result | null;
   stale: boolean;
-  /** The first answer that a node sent. */
+  /** The first reply that any node sent. */
   promised: { readonly result: Result; readonly stale: boolean; readonly event: number } | null;
 }
 
-/** States that one key's search may visit beside one for each operation; beyond that nothing is said of it. */
+/** Search budget per key, on top of one state per operation. A key that exceeds it is reported as undecided. */
 const MAX_STATES = 400_000;
 
-/** One owner, for one run. */
+/** Mutable. Use one instance per run. */
 export class ClientRules {
   private readonly open = new Map<string, Call>();
   private readonly byKey = new Map<string, Call[]>();
   private readonly report: Report;
-  /** Keys whose search was given up. */
+  /** Keys whose search exceeded `MAX_STATES`. */
   readonly undecided: string[] = [];
 
   constructor(report: Report) {
@@ -45,7 +45,7 @@ export class ClientRules {
     call.stale = line.mode === 'stale';
   }
 
-  /** Judges every key. `mayHaveRun`: whether a request that was not answered may have taken effect; otherwise it is left out. */
+  /** Checks every key. An unanswered request is included only if `mayHaveExecuted` says that it may have taken effect. */
   finish(mayHaveRun: (session: number, sequence: number) => boolean): void {
     for (const [id, call] of this.open) {
       if (call.result === null && call.promised !== null)
@@ -63,7 +63,7 @@ export class ClientRules {
     }
   }
 
-  // An answer that is on its way when the lines end counts from when it was sent; the client's own receipt goes before it.
+  // A reply still in flight at the end of the log counts from when it was sent. A reply that the client received takes precedence.
   private sent({ message: m, event }: LineOf<'send'>): void {
     if (m.type !== 'Reply') return;
     const call = this.open.get(`${m.session}#${m.sequence}`);
@@ -75,16 +75,16 @@ export class ClientRules {
   }
 }
 
-/** A way that the search may go on: `done` calls below `base` are all ordered, and those in `ahead` too. */
+/** A node in the search. All calls below index `base` are linearized, as are those listed in `ahead`. */
 interface Place {
   readonly base: number;
   readonly ahead: readonly number[];
   readonly item: Item;
-  /** How many of the ordered ones were answered. */
+  /** Number of linearized calls that were answered. */
   readonly answered: number;
 }
 
-/** Whether there is such an order; null: too many to try. `calls` are in order of their requests. */
+/** Returns null if the search exceeds its budget. `calls` must be sorted by invocation. */
 function isLinearizable(calls: readonly Call[]): boolean | null {
   const answered = calls.filter((c) => c.result !== null).length;
   const seen = new Set<string>();
@@ -93,7 +93,7 @@ function isLinearizable(calls: readonly Call[]): boolean | null {
     const key = `${place.base}:${place.ahead.join()}:${place.item.version}:${place.item.value ?? ''}:${place.item.value === undefined}`;
     if (seen.has(key)) continue;
     if (seen.add(key).size > MAX_STATES + calls.length) return null;
-    if (place.answered === answered) return true; // those that were not answered need not be in the order
+    if (place.answered === answered) return true; // Unanswered calls need not be linearized.
     const next = nextCalls(calls, place);
     for (const i of next.reverse()) {
       const after = order(calls, place, i);
@@ -103,7 +103,7 @@ function isLinearizable(calls: readonly Call[]): boolean | null {
   return false;
 }
 
-// Those that may come next: asked before any that is left was answered. The first to be answered comes first.
+// Returns the calls that can be linearized next: those invoked before any remaining call was answered. Sorted by reply time.
 function nextCalls(calls: readonly Call[], { base, ahead }: Place): number[] {
   const left: number[] = [];
   let bound = Infinity;
@@ -128,7 +128,7 @@ function order(calls: readonly Call[], place: Place, i: number): Place | null {
   return { base, ahead, item: ran.item, answered: place.answered + (result === null ? 0 : 1) };
 }
 
-/** Whether the client can have been told this. What it was not told fits. */
+/** Whether the observed result matches the computed one. An omitted `version` or `ok` matches anything. */
 const fits = (ran: Result, told: Result): boolean =>
   (told.version === undefined || told.version === ran.version) &&
   (told.ok === undefined || told.ok === ran.ok) &&

@@ -1,4 +1,4 @@
-// npm run synod -- check: event lines judged by what stands in them alone.
+// `synod check`: checks an event log for safety violations without using the engine.
 import { EventChecker, RULES, type CheckedEvents } from './check-events.ts';
 import { EXIT, type Exit, type Options } from './command-line.ts';
 import { readLinesOf } from './files.ts';

@@ -1,24 +1,24 @@
-// What each disk holds, by the lines alone, and what must be on it before a message may leave: a promise and a Prepare need their ballot synced,
-// an Accepted its vote. A synced record is never lost; a node that comes back knows whatever it has said.
+// Tracks disk contents from event lines alone and checks durability. A Promise or Prepare needs its ballot synced before it is sent, and an
+// Accepted needs its vote synced. Synced records are never lost, and a restarted node remembers every ballot that it sent.
 import { compareBallots, higher, type Ballot, type DiskRecord, type Header, type Line, type LineOf, type Report } from './event-file.ts';
 
 interface Disk {
-  /** Written, not synced. */
+  /** Records that are written but not yet synced, by LSN. */
   pending: Map<number, DiskRecord>;
   synced: number;
   promised: Ballot;
   votes: Set<string>;
   checkpoint: number;
-  /** The highest ballot in anything that it has sent. */
+  /** The highest ballot in any Prepare, Promise or Accepted that the node has sent. */
   said: Ballot;
 }
 
 const empty = (): Disk => ({ pending: new Map(), synced: 0, promised: 'none', votes: new Set(), checkpoint: 0, said: 'none' });
 
-/** `line`: by which it came onto the disk; null: it was there from the start. */
+/** Called when a record becomes durable. `line` is the event that caused it, or null for a record on an initial disk. */
 export type OnDurable = (node: string, record: DiskRecord, line: Line | null) => void;
 
-/** One owner, for one run. */
+/** Mutable. Use one instance per run. */
 export class DiskRules {
   private readonly disks = new Map<string, Disk>();
   private readonly report: Report;
@@ -64,7 +64,7 @@ export class DiskRules {
     for (const [lsn, record] of [...this.of(node).pending]) if (lsn <= line.lsn) this.settle(node, lsn, record, line);
   }
 
-  // What a crash leaves of the records that were not synced is on the disk from now on.
+  // Unsynced records that survive a crash become durable.
   private crash(node: string, line: LineOf<'crash'>): void {
     const disk = this.of(node);
     for (const lsn of line.lost) {

@@ -1,5 +1,4 @@
-// The engine held against a checker that knows nothing of it: clean runs of random worlds and of the ready worlds pass, and each broken rule that
-// shows in the lines is refused for its own reason. The seeds of broken worlds are such as the search finds something in.
+// Tests the engine against the independent checker. Correct runs must pass, and each disabled rule must be caught by the expected check.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../base/tier-testing.ts';
 import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
@@ -20,7 +19,7 @@ describe('clean runs', () => {
       for (const seed of seeds) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
     });
 
-  it('of the ready worlds pass, but for those that break a rule on purpose', { tags: ['soak'] }, () => {
+  it('of built-in scenarios pass, except those that deliberately disable a rule', { tags: ['soak'] }, () => {
     const broken: Record<string, readonly string[]> = {};
     for (const w of WORLDS) {
       const opened = openScenario(w.text);
@@ -66,9 +65,9 @@ const REASONS: readonly (readonly [name: SwitchName, rule: string, firstSeed?: n
   ['two-memberships', 'quorum', 60],
 ];
 
-describe('broken worlds', () => {
+describe('worlds with a disabled rule', () => {
   for (const [name, rule, firstSeed = 1] of REASONS)
-    it(`${name} is refused: ${RULES[rule]}`, () => {
+    it(`${name} is caught: ${RULES[rule]}`, () => {
       const found = new Set<string>();
       for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
         const run = runSeed(seed, { switches: [name], maxEvents: 1500 });
@@ -78,7 +77,7 @@ describe('broken worlds', () => {
     });
 });
 
-// A leader whose clock is slow is cut off; its lease, without the bound on drift, outlasts the election of another, which writes.
+// A leader with a slow clock is partitioned. Without the drift bound, its lease lasts until after a new leader is elected and writes.
 const leased = (broken: string): string => `
 cluster n1 n2 n3 exact election=lazy lease=400ms drift=20% seed=3 ${broken}
 timeout n3
@@ -96,7 +95,7 @@ run until acknowledged 2
 command x? leader-lease to n3
 `;
 
-// n3 hears n2 as its leader, not n2's election. A late heartbeat of n1, without rule A5, frees n3 to elect n1, which writes while n2's lease lasts.
+// n3 follows n2 but missed its election. Without rule A5, a late heartbeat from n1 frees n3 to elect n1, which writes during n2's lease.
 const lateHeartbeat = (broken: string): string => `
 cluster n1 n2 n3 exact timeout=10s lease=400ms heartbeat=50ms pre-vote=no check-quorum=no ${broken}
 timeout n1
@@ -122,11 +121,11 @@ run 60ms
 command x? leader-lease to n2
 `;
 
-describe('a lease that a rule no longer guards', () => {
+describe('a lease with a disabled rule', () => {
   it.each([
     ['no-drift-bound', leased],
     ['follow-old-leader', lateHeartbeat],
-  ] as const)(`%s is refused: ${RULES['linearizability']}`, (name, scenario) => {
+  ] as const)(`%s is caught: ${RULES['linearizability']}`, (name, scenario) => {
     for (const [broken, rules] of [
       [`break=${name}`, ['linearizability']],
       ['', []],
@@ -138,7 +137,7 @@ describe('a lease that a rule no longer guards', () => {
     }
   });
 
-  it('every rule that can be turned off is refused somewhere here', () => {
+  it('this file covers every rule switch', () => {
     expect([...REASONS.map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort()).toEqual([...SWITCH_NAMES].sort());
   });
 });
@@ -152,8 +151,8 @@ const vote = (round: number, node: number, value: string): DiskRecord => ({
   commitIndex: 0,
 });
 
-describe('a run that begins from disks', () => {
-  it('another entry than the one that they have chosen is refused', () => {
+describe('a run that starts from existing disks', () => {
+  it('fails if it chooses a different entry than the disks had chosen', () => {
     const opened = openScenario('cluster 3 exact election=lazy\n');
     if (!opened.ok) throw new Error(opened.error);
     const { config } = opened.value.header;
@@ -170,7 +169,7 @@ describe('a run that begins from disks', () => {
   });
 });
 
-describe('lines of another system', () => {
+describe('event logs from another system', () => {
   const header = { format: 'synod-events', version: 1, nodes: ['a'], members: ['a'] };
   const rulesOf = (...lines: readonly object[]): readonly string[] =>
     checkEvents([header, ...lines.map((line, i) => ({ event: i + 1, ...line }))].map((l) => JSON.stringify(l))).problems.map((p) => p.rule);
@@ -181,7 +180,7 @@ describe('lines of another system', () => {
     { kind: 'reply', ...put(1, 'old'), result: { version: 1 } },
   ];
 
-  it('need no more than requests and answers; a write that was not answered may have taken effect, or not', () => {
+  it('need only requests and replies; an unanswered write may or may not have taken effect', () => {
     const asked = [...first, { kind: 'invoke', ...put(2, 'new') }, { kind: 'invoke', ...get }];
     expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 2, value: 'new' } })).toEqual([]);
     expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 1, value: 'old' } })).toEqual([]);
@@ -189,14 +188,14 @@ describe('lines of another system', () => {
   });
 });
 
-describe('lines of a system without versions', () => {
+describe('event logs from a system without versions', () => {
   const header = '{"format":"synod-events","version":1,"nodes":["a","b"],"members":["a","b"]}';
   const judged = (...lines: readonly string[]): readonly string[] =>
     checkEvents([header, ...lines.map((l, i) => `{"event":${i + 1},${l}}`)]).problems.map((p) => `${p.rule}: ${p.says}`);
   const put = '"session":1,"sequence":1,"operation":{"op":"put","key":"x","value":"1"}';
   const get = (n: number): string => `"session":2,"sequence":${n},"operation":{"op":"get","key":"x"}`;
 
-  it('are judged by their values', () => {
+  it('are checked by value', () => {
     const before = [`"kind":"invoke",${get(1)}`, `"kind":"reply",${get(1)},"result":{"value":null}`];
     const written = [`"kind":"invoke",${put}`, `"kind":"reply",${put}`, `"kind":"invoke",${get(2)}`];
     expect(judged(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":"1"}`)).toEqual([]);
@@ -205,7 +204,7 @@ describe('lines of a system without versions', () => {
     ]);
   });
 
-  it('may have ballots that are numbers, or belong to nodes of any name', () => {
+  it('may use numeric ballots or arbitrary node names', () => {
     for (const [low, high] of [
       ['9', '10'],
       ['"3.a"', '"3.b"'],
@@ -224,19 +223,19 @@ describe('lines of a system without versions', () => {
     ['"kind":"invoke","session":1,"sequence":1,"operation":{"op":"put"}', 'operation.key is missing'],
     ['"kind":"Promise","node":"a"', 'kind is "Promise"; expected one of send, deliver, drop'],
     ['"kind":"drop",', 'it is not valid JSON'],
-  ])('name what is missing: %s', (line, says) => {
+  ])('report the missing or invalid field: %s', (line, says) => {
     expect(judged(line)).toEqual([expect.stringContaining(`format: Line 2: ${says}`)]);
   });
 
-  it('may have empty lines and a code fence, which count for the number of a line', () => {
+  it('may contain blank lines and a code fence, which count toward line numbers', () => {
     const header = '{"format":"synod-events","version":1,"nodes":["a"],"members":["a"]}';
     expect(checkEvents(['```json', header, '', '```'])).toMatchObject({ lines: 1, problems: [] });
     expect(checkEvents([header, '', '{']).problems[0]!.says).toMatch(/^Line 3: /);
   });
 });
 
-describe('lines that are none', () => {
-  it('are refused', () => {
+describe('malformed event logs', () => {
+  it('are rejected', () => {
     const run = runSeed(1, { switches: [], maxEvents: 100 });
     const [header, first, second] = written(new EventLines(run.header), execute(run));
     const rules = (lines: readonly string[]): readonly string[] => checkEvents(lines).problems.map((p) => p.rule);

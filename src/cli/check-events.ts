@@ -1,5 +1,5 @@
-// A checker of event lines that shares no code with the engine: it reads what any program could read (docs/reference/event-lines.md) and says which rules of
-// safety do not hold. `npm run synod -- check FILE`, and the tests that hold the engine against it.
+// Safety checker for event logs (docs/reference/event-lines.md). It shares no code with the engine, so tests can use it as an independent
+// oracle. Also backs `synod check`.
 import { AppliedRules } from './check-applied.ts';
 import { BallotRules } from './check-ballots.ts';
 import { ClientRules } from './check-clients.ts';
@@ -8,7 +8,7 @@ import { readHeader, readLine, type Header, type Problem, type Report } from './
 
 export type { Problem } from './event-file.ts';
 
-/** What each rule demands, in a sentence. */
+/** A one-sentence description of each rule, by rule name. */
 export const RULES: Readonly<Record<string, string>> = {
   format: 'The first line is a header, every line is JSON, and the numbers rise.',
   'promise-order': 'A node promises and votes in no ballot below one that it has promised.',
@@ -30,20 +30,20 @@ export const RULES: Readonly<Record<string, string>> = {
 
 export interface CheckedEvents {
   readonly lines: number;
-  /** The first problem of each rule, in order. */
+  /** The first violation of each rule, in event order. */
   readonly problems: readonly Problem[];
-  /** Keys with too many orders to try. */
+  /** Keys whose linearizability search exceeded its budget. */
   readonly undecided: readonly string[];
 }
 
-/** Checks the lines, header first. */
+/** Checks an event log. The first line must be the header. */
 export function checkEvents(lines: Iterable<string>): CheckedEvents {
   const checker = new EventChecker();
   for (const text of lines) if (!checker.take(text)) break;
   return checker.finish();
 }
 
-/** The same, line by line. One owner, for one run. */
+/** Streaming form of `checkEvents`. Use one instance per run. */
 export class EventChecker {
   private readonly problems = new Map<string, Problem>();
   private readonly say: Report = (rule, line, says) => {
@@ -54,10 +54,10 @@ export class EventChecker {
   private count = 0;
   private lineNumber = 0;
 
-  /** Whether it is worth going on: what is no event line ends it. */
+  /** Checks one line. Returns false after a malformed line, which ends the check. */
   take(text: string): boolean {
     this.lineNumber++;
-    // Empty lines, and the fence of a code block that the lines were copied from.
+    // Skip blank lines and Markdown code fences left over from copying.
     if (/^(```\w*)?$/.test(text.trim())) return true;
     this.count++;
     const found: unknown = parse(text);
@@ -81,7 +81,7 @@ export class EventChecker {
     return false;
   }
 
-  /** After the last line. */
+  /** Call after the last line. */
   finish(): CheckedEvents {
     if (this.count === 0) this.say('format', { event: 0 }, 'There are no lines.');
     const undecided = this.rules?.finish() ?? [];
@@ -107,7 +107,7 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    return undefined; // no JSON
+    return undefined; // Not valid JSON.
   }
 }
 

@@ -1,4 +1,4 @@
-// The command line, read: its words as options, or a sentence that says what was not understood. Nothing is done here.
+// Parses command-line arguments into options, help text or a usage error.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readMicros } from '../core/scenario/words.ts';
@@ -36,14 +36,14 @@ export interface Options {
   readonly json: boolean;
   readonly progress: boolean;
   readonly port: number | null;
-  /** Whether the browser is to be opened. */
+  /** Whether to open the browser. */
   readonly browser: boolean;
   readonly can: string | null;
-  /** How far explore goes, by the name of each option that was given. */
+  /** Bounds for `explore`, keyed by option name. Contains only the options that were given. */
   readonly bounds: Readonly<Partial<Record<BoundName, number>>>;
 }
 
-/** What to do, what to say, or what was not understood. */
+/** A command to run, text to print, or a usage error. */
 export type Understood =
   | { readonly kind: 'do'; readonly options: Options }
   | { readonly kind: 'say'; readonly text: string }
@@ -55,7 +55,7 @@ export function readCommandLine(args: readonly string[], calledAs: CalledAs): Un
   if (asksForHelp(args) || word === 'help' || (word === undefined && calledAs !== 'synod'))
     return { kind: 'say', text: command === undefined ? help(calledAs) : helpOf(command, calledAs) };
   if (word === '--version') return { kind: 'say', text: version() };
-  // Installed, the program’s name alone opens the laboratory.
+  // When installed, `synod` without a command opens the lab.
   if (calledAs === 'synod' && (word === undefined || word.startsWith('--'))) return readCommandLine(['lab', ...args], calledAs);
   if (command === undefined)
     return { kind: 'wrong', why: `${word} is not a command; expected one of ${COMMAND_NAMES.join(', ')}.`, see: '--help' };
@@ -69,7 +69,7 @@ export function readCommandLine(args: readonly string[], calledAs: CalledAs): Un
 
 const version = (): string => (JSON.parse(readFileSync(join(TOP, 'package.json'), 'utf8')) as { readonly version: string }).version;
 
-/** The options without a value, and the settings that they stand for. */
+/** Boolean flags and the options that they set. */
 const FLAGS: Readonly<Partial<Record<OptionName, Partial<Options>>>> = {
   '--events': { events: true },
   '--json': { json: true },

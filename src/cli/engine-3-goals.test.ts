@@ -1,4 +1,4 @@
-// Engine 3's frozen parser takes unknown words of a pattern as content, so goals are respelled or rejected before they reach it.
+// Engine 3's frozen parser treats unknown words in a pattern as content, so goals are rewritten or rejected before they reach it.
 import { expect, it } from 'vitest';
 import { runCli } from './testing.ts';
 

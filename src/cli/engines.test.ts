@@ -1,4 +1,4 @@
-// Every command that takes a scenario, with a text that needs an earlier engine.
+// Tests every command that takes a scenario with one that needs a legacy engine.
 import { describe, expect, it } from 'vitest';
 import { engineOf } from '../runtime/engines/engine-of.ts';
 import { lessonForEngine3, NEEDS_ENGINE_3, STALE_READ } from '../runtime/engines/testing.ts';
@@ -18,7 +18,7 @@ describe('run', () => {
     expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
   });
 
-  it('refuses a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
+  it('rejects a fallback that violates an invariant before --until, but reports the violation on a named engine', async () => {
     const text = STALE_READ.onlyOnEngine3.replace(/run 20ms\n$/, '');
     const args = ['run', '-', '--until', '1s'];
     expect(await runCliWithFallback(args, text)).toEqual({ code: 3, out: '', err: expect.stringContaining('cannot be the fallback') });
@@ -82,7 +82,7 @@ describe('a lesson', () => {
   );
 });
 
-it.each(['run', 'show', 'explore', 'scenario'])('%s refuses an unknown engine', async (command) =>
+it.each(['run', 'show', 'explore', 'scenario'])('%s rejects an unknown engine', async (command) =>
   expect(await runCli([command, '-'], 'engine 99\n')).toEqual({ code: 3, out: '', err: expect.stringContaining('Engine 99 is unknown') }),
 );
 

@@ -1,10 +1,10 @@
-// Event lines as a program outside reads them: the forms below are written from docs/reference/event-lines.md alone, with the fields that the rules read; nothing here or
-// in the checker's other files comes from the engine. What another system leaves out that no rule needs is not missed.
+// Event log schemas, written from docs/reference/event-lines.md alone. Neither this file nor the rest of the checker imports from the
+// engine. Only fields that a rule reads are required, so other systems may omit the rest.
 import * as v from 'valibot';
 
 const whole = v.pipe(v.number(), v.safeInteger());
 const names = v.array(v.string());
-/** `3.n2`; a system whose ballots have no owner writes `3`. */
+/** A ballot such as `3.n2`, or just `3` in a system whose ballots have no owner. */
 const ballot = v.pipe(v.union([v.string(), v.number()]), v.transform(String), v.regex(/^(none|\d+(\.\S+)?)$/, 'a ballot, as 3.n2'));
 
 const operation = v.object({
@@ -14,14 +14,14 @@ const operation = v.object({
   expect: v.exactOptional(whole),
 });
 const command = v.object({ session: whole, sequence: whole, operation });
-/** What a client was told. A system without versions leaves them out. */
+/** The result returned to a client. A system without versions omits `version`. */
 const result = v.object({
   version: v.exactOptional(whole),
   value: v.exactOptional(v.nullable(v.string())),
   ok: v.exactOptional(v.boolean()),
 });
 
-/** One of these forms, by the name that stands in the field; or, where `other` is given, anything else of a name. */
+/** Tagged union that selects a schema from `known` by the value of `field`. Unknown tags use `other`, if given. */
 function named<Known extends Forms, Other extends Form = never>(field: string, known: Known, other?: Other) {
   const wanted = v.object({ [field]: v.picklist(Object.keys(known)) });
   const formOf = (found: unknown): Form => {
@@ -71,10 +71,10 @@ const message = named(
 );
 const applied = v.object({ session: whole, sequence: whole, result, repeated: v.optional(v.boolean(), false) });
 
-/** A line of this kind, of somebody's. */
+/** Schema for a line that requires a `node`. */
 const of = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
   v.object({ event: whole, kind: v.literal(kind), node: v.string(), ...fields });
-/** The same, whoever's it is. */
+/** Schema for a line whose `node` is optional. */
 const any = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
   v.object({ event: whole, kind: v.literal(kind), node: v.optional(v.nullable(v.string()), null), ...fields });
 
@@ -133,7 +133,7 @@ export type Header = v.InferOutput<typeof header>;
 export type Line = v.InferOutput<typeof line>;
 export type LineOf<K extends Line['kind']> = Extract<Line, { readonly kind: K }>;
 
-/** The line, or what of it does not fit. */
+/** Returns the parsed line, or an error message. */
 export const readLine = (found: unknown): Line | string => read(line, found);
 export const readHeader = (found: unknown): Header | string => read(header, found);
 
@@ -159,7 +159,7 @@ const TYPES: Readonly<Record<string, string>> = {
   Object: 'an object',
 };
 
-/** What a line breaks: the rule's name, the line's number, one sentence. */
+/** A rule violation: the rule's name, the event number and a message. */
 export interface Problem {
   readonly rule: string;
   readonly event: number;
@@ -168,7 +168,7 @@ export interface Problem {
 
 export type Report = (rule: string, line: Pick<Line, 'event'>, says: string) => void;
 
-/** Ballots by their number, then by their owner: `n10` is above `n9`. `none` is below all. */
+/** Orders ballots by number, then by owner, so that `n10` is above `n9`. `none` is the lowest. */
 export function compareBallots(a: Ballot, b: Ballot): number {
   if (a === b) return 0;
   const [x, y] = [parts(a), parts(b)];
@@ -182,5 +182,5 @@ function parts(text: Ballot): { readonly number: number; readonly name: string; 
 
 export const higher = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
 
-/** An entry as a text, for telling entries apart. */
+/** Serializes an entry for equality comparison. */
 export const textOf = (of: Entry): string => JSON.stringify(of);

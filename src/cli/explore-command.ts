@@ -1,5 +1,5 @@
-// npm run synod -- explore: every order of what can still happen after a scenario, or after so many events of it; the answer in words or as JSON,
-// and, where a file is named, each history as a branch of a trace.
+// `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
+// history as a branch of a trace.
 import { plural } from '../base/words.ts';
 import { onlyTitle } from '../core/history/about.ts';
 import type { Run } from '../core/history/run.ts';
@@ -126,7 +126,7 @@ const asJson = ({ bounds, condition }: Begun, { shown, ...explored }: Explored):
   })),
 });
 
-// Each history as a branch that leaves the run at the moment.
+// Builds a run in which each history is a branch that forks at `event`.
 function asRun(title: string, { header, journal }: Course, event: number, { shown }: Explored): Run {
   const own = journal.filter((e) => e.event < event);
   const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };

@@ -1,4 +1,4 @@
-// What can still happen, from the command line: in words, as JSON, as a trace; and what docs/reference/model-checker.md says of bounds that are explored completely.
+// Tests the text, JSON and trace output of `synod explore`, and the exhaustive searches listed in docs/reference/model-checker.md.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runCli, useTempFolder } from './testing.ts';
@@ -7,7 +7,7 @@ const { at } = useTempFolder();
 const FOLDER = 'src/features/explore/model';
 const DUEL = `${FOLDER}/testdata/two-candidates.txt`;
 
-/** A row of the table: the scenario with its options, and the states. */
+/** Rows of the table in docs/reference/model-checker.md: a scenario with options, and its state count. */
 const ROWS = [...readFileSync('docs/reference/model-checker.md', 'utf8').matchAll(/^\| .* \| `(\S+\.txt.*)` \| ([\d,]+) \|$/gm)].map(
   ([, command, states]) => ({ command: command!, states: Number(states!.replaceAll(',', '')) }),
 );
@@ -15,7 +15,7 @@ const MAX_QUICK_STATES = 1_500;
 const MAX_STATES = 30_000;
 
 describe('npm run synod -- explore', () => {
-  it('tells which entries can still be chosen, and each history step by step', async () => {
+  it('lists the entries that can still be chosen and the steps of each history', async () => {
     const { code, out } = await runCli(['explore', DUEL, '--states', '5000', '--events', '--can', 'leader n3']);
     expect(code).toBe(0);
     expect(out).toContain('Slot 1 can still hold');
@@ -29,7 +29,7 @@ describe('npm run synod -- explore', () => {
     expect(await runCli(['verify', at('futures.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('3 branches') });
   });
 
-  it('ends with 1 where a check can fail, and with 3 at bounds or a condition that cannot be kept or read', async () => {
+  it('exits with 1 if a check can fail, and with 3 for invalid bounds or an invalid condition', async () => {
     writeFileSync(at('broken.txt'), 'cluster 3 clients=0 break=promise-before-sync');
     const broken = await runCli(['explore', at('broken.txt'), '--timeouts', '1', '--crashes', '1']);
     expect([broken.code, broken.out]).toEqual([1, expect.stringContaining('I4: A crash took a promise that n1 had already sent.')]);

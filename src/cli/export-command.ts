@@ -1,4 +1,4 @@
-// npm run synod -- export: a run, executed again, in the form of another tool; as a page that plays it; as a lesson; or one moment as a picture.
+// `synod export`: replays a run and writes it in another tool's format, or as a standalone page, a lesson or an SVG image.
 import type { Source } from '../runtime/engines/engine.ts';
 import { looksLikeOtherLog, readOtherLog } from '../core/trace/other-log.ts';
 import { otherLogPicture } from '../features/import-log/model/other-log-picture.ts';

@@ -1,5 +1,5 @@
-// What exports say of certain runs: requests that go on to another node, messages dropped by hand, promises that report votes, and a run that a
-// check has stopped before the wrong answer came to its client.
+// Tests exports of edge cases: redirected requests, manually dropped messages, promises with votes, and a run stopped by a violation before
+// the wrong reply arrives.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../core/scenario/open-scenario.ts';
@@ -30,7 +30,7 @@ timeout n1
 run until leader n1
 `;
 
-describe('a request that is sent on to the leader', () => {
+describe('a request redirected to the leader', () => {
   it('is one span', () => {
     const lines = linesOf(courseOf(`${LED}run 15ms\ncommand x=1 to n2\nrun until acknowledged 1\n`), 'chrome');
     const phases = lines.flatMap((l) => (l.includes('"cat":"request"') ? [/"ph":"(.)"/.exec(l)![1]] : []));
@@ -39,20 +39,20 @@ describe('a request that is sent on to the leader', () => {
 });
 
 describe('a sequence diagram', () => {
-  it('has messages that were dropped by hand', () => {
+  it('includes manually dropped messages', () => {
     const lines = linesOf(courseOf(`${LED}command x=1 to n1\nrun until open 1\ndrop Accept 1 n1 -> n2\nrun 100ms\n`), 'mermaid');
     expect(lines).toContain('  n1-xn2: Accept 1.n1 slot 1 x=1');
   });
 
-  it('says which votes a promise reports', () => {
+  it('shows the votes that a promise reports', () => {
     const voted = 'command v=x to n1\nrun until open 1\ndrop Accept n1 -> n2\nrun until synced 1 on n3\ncrash n1\n';
     const lines = linesOf(courseOf(`${LED}${voted}timeout n2\nrun until leader n2\n`), 'mermaid');
     expect(lines).toContain('  n3->>n2: Promise 2.n2 from slot 1 reports slot 1 (1.n1, v=x)');
   });
 });
 
-describe('a leader that is asked for a read under a follower’s lease', () => {
-  it('is said to ask a quorum, not itself', () => {
+describe('a leader that receives a follower-lease read', () => {
+  it('is described as asking a quorum, not itself', () => {
     const course = courseOf(`${LED}command k? follower-lease to n1\nrun until answer\n`);
     const said = Array.from(execute(course), (event) => event.said().text).join('\n');
     expect(said).toContain('for your read of k, and asks a quorum whether it still leads');
@@ -60,13 +60,13 @@ describe('a leader that is asked for a read under a follower’s lease', () => {
   });
 });
 
-/** The run up to the event at which a check speaks, as it is kept. */
+/** Truncates the run at its first violation, as a stored run would be. */
 function stopped(course: Course): Course {
   for (const { world, violation } of execute(course)) if (violation !== null) return { ...course, events: world.events };
   throw new Error('No check has spoken.');
 }
 
-/** A line of the history with its answer, for the checker of Synod. */
+/** Converts a history invocation and its completion to the input of Synod's linearizability checker. */
 const operationOf = (asked: HistoryLine, ended: HistoryLine): ClientOperation => ({
   client: 0,
   session: asked.process,
@@ -81,8 +81,8 @@ const operationOf = (asked: HistoryLine, ended: HistoryLine): ClientOperation =>
   mode: 'log',
 });
 
-describe('the history of a run that a check has stopped', () => {
-  it('has the wrong answer, which was on its way', () => {
+describe('the history of a run stopped by a violation', () => {
+  it('includes the wrong reply that was still in flight', () => {
     const lines = linesOf(stopped(courseOf(WORLDS.find((w) => w.id === 'read-asks-nobody')!.text, 500)), 'history').map(
       (l) => JSON.parse(l) as HistoryLine,
     );
@@ -100,7 +100,7 @@ describe('the history of a run that a check has stopped', () => {
 });
 
 describe('public/synod-porcupine.go', () => {
-  it('reads fields that the history has', () => {
+  it('reads only fields that the history contains', () => {
     const [first, ...more] = linesOf(courseOf('cluster 3 seed=5 clients=3\nrun 3s\n'), 'history');
     const known = new Set([first!, ...more].flatMap((l) => Object.keys(JSON.parse(l) as object)));
     const fields = [...readFileSync('public/synod-porcupine.go', 'utf8').matchAll(/`json:"(\w+)"`/g)].map((m) => m[1]);

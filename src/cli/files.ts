@@ -1,4 +1,4 @@
-// Files in, for the command line: read whole and bounded, or line by line; and ready worlds by their names.
+// CLI input: reads files whole (with a size limit) or line by line, and resolves built-in scenarios by name.
 import { closeSync, openSync, readSync } from 'node:fs';
 import { grouped } from '../base/units.ts';
 import type { Source } from '../runtime/engines/engine.ts';
@@ -22,7 +22,7 @@ export function readText(path: string): string {
 
 const nameOf = (path: string): string => (path === '-' ? 'Standard input' : path);
 
-/** Ends at the limit, also where a pipe does not say how much comes. */
+/** Enforces `MAX_BYTES` while reading, because the size of a pipe is not known in advance. */
 function readBounded(path: string): Uint8Array {
   const pieces: Buffer[] = [];
   let bytes = 0;
@@ -34,7 +34,7 @@ function readBounded(path: string): Uint8Array {
   return Buffer.concat(pieces);
 }
 
-/** The lines of a file of any size, without their ends, read as they are asked for. */
+/** Lazily yields the lines of a file of any size, without line endings. */
 export function* readLinesOf(path: string): Generator<string> {
   let decoder: TextDecoder | null = null;
   let rest = '';
@@ -43,7 +43,7 @@ export function* readLinesOf(path: string): Generator<string> {
       const why = decoder === null ? whyNoText(piece, nameOf(path)) : null;
       if (why !== null) throw new Refused(why);
       decoder ??= new TextDecoder(encodingOf(piece), { fatal: true });
-      // A CR at the end of a piece waits: its LF may begin the next.
+      // Hold back a CR at the end of a chunk, because the next chunk may begin with its LF.
       const lines = (rest + decoder.decode(piece, { stream: true })).split(/\r?\n|\r(?!$)/);
       rest = lines.pop()!;
       if (rest.length > MAX_BYTES)
@@ -57,7 +57,7 @@ export function* readLinesOf(path: string): Generator<string> {
   if (rest !== '') yield rest;
 }
 
-/** The bytes of a file, each piece good until the next one is asked for. */
+/** Yields a file in chunks. The buffer is reused, so each chunk is valid only until the next. */
 function* piecesOf(path: string): Generator<Buffer> {
   const piece = Buffer.alloc(PIECE);
   const from = path === '-' ? 0 : openSync(path, 'r');
@@ -68,7 +68,7 @@ function* piecesOf(path: string): Generator<Buffer> {
   }
 }
 
-// A pipe may have nothing for now, and says so.
+// Retries on EAGAIN, which a pipe returns when it has no data yet.
 function readPiece(from: number, into: Buffer): number {
   for (;;)
     try {
@@ -86,7 +86,7 @@ function unreadable(path: string, error: unknown): Error {
   return new Refused(`${path} cannot be read: ${why}.`);
 }
 
-/** The text of a scenario by the name of a ready world, or of a file. */
+/** Returns the text of a file, or of a built-in scenario given as `world:ID`. */
 export function scenarioText(name: string): string {
   if (!name.startsWith('world:')) return readText(name);
   const world = worldText(name.slice('world:'.length));
@@ -94,5 +94,5 @@ export function scenarioText(name: string): string {
   return world.value;
 }
 
-/** A file, or a ready world, as an engine takes it. */
+/** Reads a file or built-in scenario as input for an engine. */
 export const sourceOf = (name: string, branch: string | null = null): Source => ({ name, text: scenarioText(name), branch });

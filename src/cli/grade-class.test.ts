@@ -99,19 +99,19 @@ describe('the page', () => {
   ];
   const loose = (...texts: string[]): File[] => texts.map((text, i) => new File([text], `file${i}`));
 
-  it('uses a challenge among loose hand-ins only if the teacher chooses it', async () => {
+  it('uses a challenge among loose submissions only if the teacher chooses it', async () => {
     expect(verdicts(await drop(...loose(ana, bo, easier)))).toEqual(['Ana Test passed', 'Bo Müller failed', 'file2 refused']);
     chooseAsAssignment(2);
     expect(verdicts(await finished())).toEqual(['Ana Test failed', 'Bo Müller passed']);
   });
 
-  it('uses a challenge that is dropped beside the archive', async () =>
+  it('uses a challenge that is dropped together with the archive', async () =>
     expect(await drop(fixture('moodle.zip'), ...loose(easier))).toMatchObject({
       assignmentFile: 'file0',
       assignment: { goals: ['crashed n2'] },
     }));
 
-  it('does not let the first student choose the start', async () => {
+  it('does not let the first submission determine the starting state', async () => {
     const otherSeed = bo.replace('"seed":42', '"seed":7');
     expect(verdicts(await drop(...loose(otherSeed, ana, bo)))).toEqual(['Ana Test passed', 'Bo Müller refused', 'Bo Müller failed']);
   });
@@ -122,7 +122,7 @@ describe('the page', () => {
     expect((await drop(new File([archive], 'all.zip'))).error).toMatch(/do not agree/);
   });
 
-  it('keeps the lesson answers of namesakes', async () => {
+  it('keeps the lesson answers of students with the same name', async () => {
     const answers = writeAnswers({ author: 'Ana', lesson: 'Quorums', answers: [] });
     await drop(new File([answers], 'ana_1_1_answers.json'));
     expect((await drop(new File([answers], 'ana_2_2_answers.json'))).answers).toHaveLength(2);

@@ -1,5 +1,5 @@
-// npm run synod -- grade: hand-ins judged by a challenge, or by an assignment that the page has made. They come as files, as folders, or as the archive
-// of a learning platform. One bad hand-in does not stop the rest.
+// `synod grade`: grades submissions against a challenge or an assignment created in the app. Accepts files, folders and learning-platform
+// archives. An invalid submission does not stop the rest.
 import { dirname, join, resolve } from 'node:path';
 import type { Grade } from '../runtime/engines/engine.ts';
 import { printTime } from '../core/scenario/terse.ts';

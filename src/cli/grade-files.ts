@@ -1,4 +1,4 @@
-// Turns the arguments of `grade` into files for the reader that the page also uses.
+// Resolves the arguments of `grade` to files for the submission reader, which is shared with the app.
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { scenarioText } from './files.ts';
 export interface ArgumentFile extends HandIn {
   /** The index of the argument that contained the file. */
   readonly argument: number;
-  /** The argument names this file, and not a folder or archive around it. */
+  /** True if the argument is this file itself, and not a folder or archive that contains it. */
   readonly isNamed: boolean;
 }
 

@@ -1,4 +1,3 @@
-// A class hands in: twenty traces judged at once by one challenge, whatever some of them are.
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { WORLDS } from '../core/scenario/worlds.ts';
@@ -21,7 +20,7 @@ interface Judged {
 const last = (out: string): Judged => JSON.parse(out.trimEnd().split('\n').at(-1)!) as Judged;
 
 describe('grade', () => {
-  it('twenty traces: a row for each, a verdict with its reason, and JSON', async () => {
+  it('grades twenty traces, with a row, a verdict and a reason for each, and prints JSON', async () => {
     writeFileSync(
       at('challenge'),
       'title Close the gap\nfrom world:leader-dies\n# somebody must fill it\ngoal no-op 8\ngoal applied 9 everywhere\nby 2s\n',
@@ -52,7 +51,7 @@ describe('grade', () => {
     }
   });
 
-  it('names who made a trace, and refuses one whose digests are not those of what happens', async () => {
+  it('shows the author, and rejects a trace whose digests do not match the replay', async () => {
     const text = readFileSync(at('full'), 'utf8');
     writeFileSync(at('ada'), text.replace('"author":""', '"author":"Ada L."'));
     writeFileSync(at('changed'), text.replace(/("event":500,"digest":")[0-9a-f]{14}/, '$100000000000000'));
@@ -71,7 +70,7 @@ describe('grade', () => {
     expect((await runCli(['show', at('ada')])).out).toContain('\nby Ada L.\n');
   });
 
-  it('refuses a trace that was changed by hand where the goal comes before a digest, or that has none', async () => {
+  it('rejects a trace with no digests, or with an edited digest after the goal', async () => {
     writeFileSync(at('soon'), 'from world:leader-dies\ngoal crashed n1 or crashed n5\n');
     const lines = readFileSync(at('full'), 'utf8').replace('"author":""', '"author":"Ada L."').trimEnd().split('\n');
     const without = lines.filter((l) => !l.includes('"type":"digest"'));
@@ -87,7 +86,7 @@ describe('grade', () => {
     ]);
   });
 
-  it('judges what a student did and saved on the page: the scenario opened, acts in it, a fork of it', async () => {
+  it('grades a run that a student opened, changed and saved in the app', async () => {
     const world = WORLDS.find((w) => w.id === 'leader-dies')!;
     const page = await Page.open();
     await page.ask('open-scenario', { title: world.title, scenario: world.text });
@@ -105,7 +104,7 @@ describe('grade', () => {
     expect(await runCli(['verify', at('student')])).toMatchObject({ code: 0, out: expect.stringContaining('equal, 1 branch') });
   });
 
-  it('lets no text of a stranger steer the terminal', async () => {
+  it('strips terminal escape sequences from untrusted text', async () => {
     writeFileSync(at('esc'), 'title \u001b[31mred\ncluster 3\nrun 100ms\n');
     const shown = await runCli(['show', at('esc')]);
     expect([shown.code, shown.out.includes('\u001b')]).toEqual([0, false]);
@@ -113,13 +112,13 @@ describe('grade', () => {
     expect([refused.code, refused.err.includes('fly'), refused.err.includes('\u001b')]).toEqual([3, true, false]);
   });
 
-  it('is done where all pass; and JSON alone, where that is asked for', async () => {
+  it('exits with 0 if all pass, and prints only JSON with --json', async () => {
     const graded = await runCli(['grade', at('challenge'), at('full'), '--json']);
     expect([graded.code, graded.out.trimEnd().split('\n').length]).toEqual([0, 1]);
     expect(last(graded.out)).toMatchObject({ challenge: 'Close the gap', grades: [{ verdict: 'passed' }] });
   });
 
-  it('a challenge that is none is refused, with its line', async () => {
+  it('rejects an invalid challenge and reports the line', async () => {
     for (const [text, why] of [
       ['title x\nfrom world:calm\n', /has no goal line/],
       ['from world:calm\ngoal unicorn\n', /line 2: .*unicorn/],

@@ -1,4 +1,4 @@
-// npm run synod -- handout: lessons for other tools and for paper; those of the course by name, others by their text.
+// `synod handout`: exports lessons for printing or for other tools. Accepts built-in lesson IDs and lesson files.
 import { existsSync } from 'node:fs';
 import { framesOf } from '../features/handouts/model/frames.ts';
 import { HANDOUTS } from '../features/handouts/model/handouts.ts';

@@ -1,31 +1,30 @@
-// What the command line says of itself: one description a command, from which the help of each and of all is made. docs/reference/cli.md says the same at length.
+// Command definitions, from which the CLI help is generated. docs/reference/cli.md is the full reference.
 import { DEFAULT_STATES, FAULT_WORDS, type Fault } from '../core/search/bounds.ts';
 import { HANDOUTS } from '../features/handouts/model/handouts.ts';
 import { EXPORTS } from '../core/trace/exports/formats.ts';
 
-/** How the program is called: in a checkout, and installed. */
+/** The command prefix shown in the help: for a checkout, or for the installed package. */
 export type CalledAs = 'npm run synod --' | 'synod';
 
-/** Where the laboratory is served, if nobody says otherwise and the port is free. */
+/** Default port of `synod lab`, used if it is free. */
 export const LAB_PORT = 7966;
 
 export const EXIT = { done: 0, found: 1, usage: 2, refused: 3, broken: 70, interrupted: 130, terminated: 143 } as const;
 export type Exit = (typeof EXIT)[keyof typeof EXIT];
 
-/** Not a text for another tool, but the run with all that plays it. */
+/** Export format for a standalone page that plays the run. */
 export const HTML = 'html';
-/** The picture of one moment. */
+/** Export format for an image of the cluster at one event. */
 export const SVG = 'svg';
-/** The run with its bookmarks as a lesson’s text. */
+/** Export format for a lesson generated from the run's bookmarks. */
 export const LESSON = 'lesson';
 export const FORMATS = [...EXPORTS.map((e) => e.id), SVG, HTML, LESSON] as const;
-/** What can be made of lessons. */
 export const KINDS: readonly string[] = HANDOUTS.map((h) => h.id);
 const PICTURE = 'The cluster and its log at one moment, for a slide or a page.';
 const STOPS = 'A lesson’s text, with a stop for each bookmark (docs/reference/lessons.md).';
 const PAGE = 'A page in one file that plays the run anywhere, with no network.';
 
-/** The options that say how far explore goes, and what each bounds. */
+/** Maps each `explore` option to the bound that it sets. */
 export const BOUNDS = {
   '--timeouts': 'candidacies',
   '--crashes': 'crashes',
@@ -41,15 +40,15 @@ export type BoundName = keyof typeof BOUNDS;
 const BOUND_NAMES = Object.keys(BOUNDS) as readonly BoundName[];
 
 export interface Command {
-  /** What stands after its name. */
+  /** Arguments shown after the command name. */
   readonly usage: string;
   readonly does: string;
-  /** How many files it takes: at least, at most. */
+  /** Minimum and maximum number of file arguments. */
   readonly files: readonly [number, number];
   readonly options: readonly OptionName[];
-  /** Words of the usage that need a sentence. */
+  /** Placeholders in `usage` that the help explains. */
   readonly words: readonly Word[];
-  /** When it ends with 1. */
+  /** Describes when the command exits with 1. */
   readonly found: string;
 }
 
@@ -221,7 +220,6 @@ ${found === 'never' ? '' : `  1    ${found}\n`}  2    the command line was not u
 
 const listed = (words: readonly Word[]): string => words.map((w) => `  ${w.padEnd(9)}  ${WORDS[w]}`).join('\n');
 
-/** The help of one command. */
 export function helpOf(name: CommandName, calledAs: CalledAs): string {
   const { usage, does, options, words, found }: Command = COMMANDS[name];
   const known = options.length === 0 ? [] : [options.map((o) => `  ${OPTIONS[o]}`).join('\n'), ''];
@@ -238,7 +236,6 @@ export function helpOf(name: CommandName, calledAs: CalledAs): string {
   return [`${calledAs} ${name} ${usage}`, `  ${does}`, '', ...explained, ...formats, ...known, codes(found, name === 'lab')].join('\n');
 }
 
-/** The help of all. */
 export const help = (calledAs: CalledAs): string =>
   [
     ...(calledAs === 'synod' ? ['synod', '      open the laboratory: the same as synod lab', ''] : []),

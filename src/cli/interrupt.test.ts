@@ -1,4 +1,4 @@
-// Long work: it says how far it is, and a real Ctrl-C in the middle of it leaves no half file, and the old one as it was.
+// Long-running commands report progress. Interrupting one leaves no partial file and does not change the existing output file.
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -25,8 +25,8 @@ async function interrupt(child: ChildProcess, signal: NodeJS.Signals, isWorking:
 const reportsProgress = ({ err }: Output): boolean => /50,\d{3} (of|events)/.test(err);
 const hasPartialFile = (): boolean => readdirSync(folder).some((name) => name.endsWith('.part') && statSync(at(name)).size > 0);
 
-describe('long work', { tags: ['slow'] }, () => {
-  it('says how far it is, where it is asked to', async () => {
+describe('long-running commands', { tags: ['slow'] }, () => {
+  it('report progress with --progress', async () => {
     const run = synod(['run', 'world:busy', '--until', '60s', '--out', at('long.synod'), '--progress']);
     expect(run).toMatchObject({
       code: 0,
@@ -42,7 +42,7 @@ describe('long work', { tags: ['slow'] }, () => {
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)
-    it(`${signal} ends an export: no half file, and the old one is as it was`, async () => {
+    it(`${signal} stops an export, leaving no partial file and the old file unchanged`, async () => {
       writeFileSync(at('kept.jsonl'), 'what was there');
       const ended = await interrupt(
         start(['export', at('long.synod'), '--format', 'events', '--out', at('kept.jsonl')]),

@@ -1,4 +1,4 @@
-// synod lab: the laboratory on this machine, served from the built page and opened in the browser, until Ctrl-C.
+// `synod lab`: serves the built app locally and opens it in the browser. Runs until Ctrl-C.
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -25,7 +25,7 @@ export async function labCommand({ port, browser }: Options): Promise<Exit> {
   return EXIT.done;
 }
 
-// A browser keeps runs by address, port included: so the port is the same each time, if it is free.
+// Browser storage is per origin, including the port, so prefer the same port every time.
 async function listen(server: Server, port: number | null): Promise<void> {
   try {
     await listenOn(server, port ?? LAB_PORT);
@@ -43,5 +43,5 @@ async function listen(server: Server, port: number | null): Promise<void> {
 
 async function listenOn(server: Server, port: number): Promise<void> {
   server.listen(port, HOST);
-  await once(server, 'listening'); // rejects with the server's error
+  await once(server, 'listening'); // Rejects if the server emits an error.
 }

@@ -1,4 +1,4 @@
-// npm run synod -- lesson: the texts of lessons checked, each mistake with its line.
+// `synod lesson`: validates lesson files and prints each mistake with its line number.
 import { minutesOf } from '../features/lessons/model/minutes.ts';
 import { parseLesson, type ReadLesson } from '../features/lessons/model/parse-lesson.ts';
 import { legible } from '../core/trace/legible.ts';

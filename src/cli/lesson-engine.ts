@@ -19,7 +19,7 @@ import { say } from './output.ts';
 
 export interface CheckedLesson {
   readonly mistakes: readonly Mistake[];
-  /** A frame for each stop, computed on demand. Present only if the lesson runs on an earlier engine. */
+  /** A frame for each stop, computed on demand. Present only if the lesson runs on a legacy engine. */
   readonly frames?: Generator<Frame>;
 }
 

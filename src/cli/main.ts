@@ -1,4 +1,4 @@
-// The command line from its words to its exit code. Each command is loaded when it is asked for, so that all of them start at once.
+// Dispatches CLI commands. Each command is imported lazily to keep startup fast.
 import { legible } from '../core/trace/legible.ts';
 import { isRefused } from '../runtime/host/refused.ts';
 import { readCommandLine, EXIT, type Exit, type Options } from './command-line.ts';
@@ -23,9 +23,9 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Run>>> = {
   handout: async () => (await import('./handout-command.ts')).handoutCommand,
 };
 
-/** Does what the words after the program's name say, and sets the exit code. */
+/** Runs the command given in `process.argv` and sets the exit code. */
 export async function commandLine(calledAs: CalledAs): Promise<void> {
-  process.stdout.on('error', () => process.exit(EXIT.done)); // whoever read it has gone: `| head`
+  process.stdout.on('error', () => process.exit(EXIT.done)); // The reader closed the pipe, as `| head` does.
   process.exitCode = await main(process.argv.slice(2), calledAs);
 }
 

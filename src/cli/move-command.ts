@@ -1,4 +1,4 @@
-// npm run synod -- move: a run of an earlier engine, executed by today’s rules, as a new trace; and what that changes.
+// `synod move`: migrates a trace from a legacy engine to the current one and reports the differences.
 import { legible } from '../core/trace/legible.ts';
 import { move } from '../runtime/traces/move.ts';
 import { tracesOf } from '../runtime/traces/traces-of.ts';

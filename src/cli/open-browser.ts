@@ -1,7 +1,6 @@
-// Opens an address in the person's browser, as each system does it; where there is none, somebody is told.
 import { spawn } from 'node:child_process';
 
-/** In ms. Some openers end with the browser, long after. */
+/** Only an error exit within this time counts as a failed launch, because some launchers run until the browser closes. */
 const AT_ONCE = 10_000;
 
 export function openBrowser(address: string, failed: () => void): void {
@@ -16,12 +15,12 @@ export function openBrowser(address: string, failed: () => void): void {
   child.unref();
 }
 
-/** Null: nobody sits before this machine. */
+/** Returns the platform's command for opening a URL, or null on a headless machine. */
 function opener(address: string): readonly [string, ...string[]] | null {
   const { platform, env } = process;
   if (platform === 'darwin') return ['open', address];
   if (platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler', address];
   if (env['WSL_DISTRO_NAME'] !== undefined) return ['rundll32.exe', 'url.dll,FileProtocolHandler', address];
-  // Without a desktop xdg-open would take a browser for the terminal.
+  // Without a desktop, xdg-open would start a text-mode browser.
   return env['DISPLAY'] || env['WAYLAND_DISPLAY'] ? ['xdg-open', address] : null;
 }

@@ -1,5 +1,4 @@
-// What the command line writes: to a file, beside its name and then renamed, so that nobody finds half of one, whatever stops the work; or to
-// standard output, which may be slow, or gone.
+// CLI output. Files are written atomically (to a temporary file, then renamed). Writes to stdout tolerate a slow or closed pipe.
 import { closeSync, existsSync, fsyncSync, openSync, realpathSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { Refused } from '../runtime/host/refused.ts';
@@ -9,11 +8,11 @@ export const say = (line: string): boolean => process.stderr.write(`${line}\n`);
 export const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 
 const STANDARD_OUTPUT = 1;
-/** Pieces of text are written together up to this. */
+/** Text is buffered until it exceeds this length. */
 const BATCH = 65_536;
-const PIPE_FULL = 5; // ms to wait for whoever reads
+const PIPE_FULL = 5;
 
-/** Writes the texts to the file, whole or not at all, or to standard output: null, or `-`. */
+/** Writes the chunks atomically to the file `out`, or to stdout if `out` is null or `-`. */
 export async function writeTexts(out: string | null, texts: Iterable<string>, pace: Pace): Promise<void> {
   const target = out === null || out === '-' ? null : out;
   try {
@@ -21,13 +20,13 @@ export async function writeTexts(out: string | null, texts: Iterable<string>, pa
     else if (isSpecial(target)) await writeThrough(target, texts, pace);
     else await writeBeside(existsSync(target) ? realpathSync(target) : target, texts, pace);
   } catch (error) {
-    if (isOf(error, 'EPIPE')) return; // whoever read it has gone
+    if (isOf(error, 'EPIPE')) return; // The reader closed the pipe.
     if (error instanceof Error && 'code' in error) throw new Refused(`${target ?? 'Standard output'} cannot be written: ${error.message}.`);
     throw error;
   }
 }
 
-// A pipe or a device is never replaced by a file.
+// Pipes and devices are written in place, never replaced by a rename.
 const isSpecial = (file: string): boolean => existsSync(file) && !statSync(file).isFile();
 
 async function writeThrough(file: string, texts: Iterable<string>, pace: Pace): Promise<void> {

@@ -1,14 +1,14 @@
-// The key-value machine once more, written from docs/reference/event-lines.md for the checker alone: values with versions that are never used twice, and a table of
-// the last request of each session, which answers repeated ones.
+// The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
+// each session's last request answers duplicates.
 import type { Applied, Command, Entry, Operation, Result } from './event-file.ts';
 
-/** What one key holds: no value where it is absent; the version goes on. */
+/** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
 export interface Item {
   readonly value: string | undefined;
   readonly version: number;
 }
 
-/** One operation on one key. */
+/** Returns the key's new state and the result of the operation. */
 export function runOn(item: Item, o: Operation): { readonly item: Item; readonly result: Result } {
   const present = item.value !== undefined;
   const shown = present ? item.version : 0;
@@ -20,7 +20,7 @@ export function runOn(item: Item, o: Operation): { readonly item: Item; readonly
   return { item: { value: o.value, version: next }, result: { version: next, ok: true } };
 }
 
-/** One owner; runs the chosen entries once, in order. */
+/** Applies each chosen entry once, in slot order. Mutable; do not share. */
 export class OwnMachine {
   slot = 0;
   private readonly items = new Map<string, Item>();
@@ -43,7 +43,7 @@ export class OwnMachine {
 
 export const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
-/** The rule that the results break, or null. */
+/** Returns the rule that the results violate, or null. */
 export function compareResults(expected: readonly Applied[], found: readonly Applied[]): 'exactly-once' | 'results' | null {
   if (expected.length !== found.length) return 'results';
   for (const [i, e] of expected.entries()) {

@@ -1,9 +1,9 @@
-// Long work on the command line: it says on standard error how far it is, rests now and then so that a signal can come, and stops at Ctrl-C with a
-// sentence. While nothing long is under way, signals do what they always do.
+// Progress reporting and cancellation for long CLI tasks. A task prints progress to stderr and yields periodically so that signals are
+// handled. Outside a task, signals keep their default behavior.
 import { setImmediate } from 'node:timers/promises';
 import type { Micros } from '../base/units.ts';
 
-/** A person, or the system, wants it stopped. */
+/** Thrown inside a task after SIGINT or SIGTERM. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
   readonly signal: 'SIGINT' | 'SIGTERM';
@@ -16,11 +16,11 @@ export class Interrupted extends Error {
 
 const seconds = (micros: Micros): string => `${(micros / 1_000_000).toFixed(1)} s`;
 
-const REST_EVERY = 50; // ms
-const SHOW_EVERY = 200; // ms, on a terminal
-const LINE_EVERY = 50_000; // events, elsewhere
+const REST_EVERY = 50;
+const SHOW_EVERY = 200; // Used when stderr is a terminal.
+const LINE_EVERY = 50_000; // Used when stderr is not a terminal.
 
-/** One piece of work. `paced` makes it and ends it. */
+/** Reports progress and handles signals for one task. Create it with `withProgress`. */
 export class Pace {
   private interrupted: Interrupted | null = null;
   private restedAt = performance.now();
@@ -33,14 +33,14 @@ export class Pace {
     this.interrupted = new Interrupted(signal === 'SIGTERM' ? signal : 'SIGINT');
   };
 
-  /** `asked`: progress is wanted although nobody may be looking. `listens`: to signals; not where the work may wait and never rest. */
+  /** `forceProgress` prints progress even if stderr is not a terminal. Turn `handleSignals` off if the task may block without yielding. */
   constructor(what: string, asked: boolean, listens: boolean) {
     this.what = what;
     this.asked = asked;
     if (listens) process.on('SIGINT', this.onSignal).on('SIGTERM', this.onSignal);
   }
 
-  /** How many events are done, of how many, or, where that is not known, at which virtual time, of which. */
+  /** Reports the number of events done out of `total`. If the total is unknown, shows the virtual time instead. */
   at(done: number, of: number | null, at: Micros | null = null, until: Micros | null = null): void {
     if (!process.stderr.isTTY) {
       if (!this.asked || done - this.shown < LINE_EVERY) return;
@@ -54,15 +54,11 @@ export class Pace {
     }
   }
 
-  /** Whether it is time to rest. */
   due(): boolean {
     return performance.now() - this.restedAt > REST_EVERY;
   }
 
-  /**
-   * Lets a signal come.
-   * @throws Interrupted
-   */
+  /** Yields to the event loop so that signal handlers run. Throws `InterruptedError` if a signal arrived. */
   async rest(): Promise<void> {
     await setImmediate();
     if (this.interrupted !== null) throw this.interrupted;
@@ -82,7 +78,7 @@ export class Pace {
   }
 }
 
-/** Does the work with a pace of its own. */
+/** Runs `work` with a new reporter and cleans up afterward. */
 export async function paced<T>(what: string, asked: boolean, work: (pace: Pace) => Promise<T>, listens = true): Promise<T> {
   const pace = new Pace(what, asked, listens);
   try {

@@ -1,4 +1,4 @@
-// npm run synod -- run: a scenario executed, and on to a moment of virtual time; what comes out is a trace. And scenario: its other form.
+// `synod run` executes a scenario and writes its trace. `synod scenario` converts a scenario between text and JSON.
 import { printDigest } from '../base/digest.ts';
 import { ok, refuse, type Result } from '../base/result.ts';
 import { chooseEngine, unknownEngineError, violatesWithAllRulesOn, type EngineChoice } from '../runtime/engines/choose-engine.ts';
@@ -22,9 +22,8 @@ import { say, writeTexts } from './output.ts';
 import { paced, type Pace } from './pace.ts';
 import { engineForScenario } from './scenario-source.ts';
 
-/** Events between two digests of a trace. */
+/** Number of events between digests in a trace. */
 const DIGEST_EVERY = 500;
-/** Events that one run may have. */
 const MAX_EVENTS = 10_000_000;
 
 interface Traced {
@@ -38,7 +37,7 @@ interface Traced {
 
 type Step = Walker['moment'] & { readonly record: AnyRecord };
 
-/** Executes a scenario, and on to `--until`; writes the trace. */
+/** Executes a scenario, continues to `--until`, and writes the trace. */
 export async function runCommand({ files, seed, until, out, progress }: Options): Promise<Exit> {
   const printed: string[] = [];
   const options = { seed: seed ?? undefined, print: (line: string) => printed.push(legible(line)) };
@@ -57,7 +56,7 @@ export async function runCommand({ files, seed, until, out, progress }: Options)
   return violation === null ? EXIT.done : EXIT.found;
 }
 
-/** Executes the scenario on the chosen engine to its last line, then on to `until`. */
+/** Executes the scenario on the chosen engine to its last line, then continues to `until`. */
 export async function traceScenario({ engine, notice, runs }: EngineChoice, until: number | null, pace: Pace): Promise<Traced> {
   const { title, text, course } = runs[0]!;
   const { header, journal } = course;

@@ -8,7 +8,7 @@ import { Refused } from '../runtime/host/refused.ts';
 import { sourceOf } from './files.ts';
 import { say } from './output.ts';
 
-/** @throws Refused if no engine can run the scenario */
+/** Throws if no engine can run the scenario. */
 export async function engineForScenario({ name, text }: Source, options?: ChoiceOptions): Promise<EngineChoice> {
   const choice = await chooseEngine([text], options);
   if (!choice.ok) throw new Refused(`${name}: ${choice.error}`);

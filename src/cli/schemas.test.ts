@@ -1,5 +1,4 @@
-// The schemas in public/ against what is written: every line of random runs and of trace files fits exactly one of their forms, and a line that
-// is changed fits none. The validator is the few words of JSON Schema that these two use.
+// Checks the JSON Schemas in public/ against real output. The validator below implements only the keywords that those schemas use.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
@@ -69,7 +68,7 @@ function fieldsFit(root: Schema, s: Schema, v: object): boolean {
 }
 
 describe('public/synod-events.schema.json', () => {
-  it('every line of random runs fits one form, and none without its number', () => {
+  it('accepts every line of random runs, and rejects a wrong type or an extra field', () => {
     const schema = load('synod-events.schema.json');
     for (const run of [runSeed(1), runSeed(8), runSeed(21), runSeed(3, { switches: ['own-value'], maxEvents: 1500 })])
       for (const text of written(new EventLines(run.header), execute(run))) {
@@ -82,7 +81,7 @@ describe('public/synod-events.schema.json', () => {
 });
 
 describe('public/synod-trace.schema.json', () => {
-  it('every line of a trace file fits one form, and a changed one none', () => {
+  it('accepts every line of a trace file, and rejects an extra field', () => {
     const schema = load('synod-trace.schema.json');
     const lines = readFileSync('src/core/trace/testdata/version-4.synod', 'utf8').trimEnd().split('\n');
     for (const text of lines) {
@@ -94,7 +93,7 @@ describe('public/synod-trace.schema.json', () => {
 });
 
 describe('public/synod-scenario.schema.json', () => {
-  it('every ready world in JSON fits it, and none with a field more', () => {
+  it('accepts every built-in scenario as JSON, and rejects an extra field', () => {
     const schema = load('synod-scenario.schema.json');
     for (const { id, text } of WORLDS) {
       const parsed = parseScenario(text);

@@ -1,4 +1,4 @@
-// npm run synod -- export --format html: a run as a stand-alone page. The template is part of the built page.
+// `synod export --format html`: embeds a run in the standalone page template from dist/.
 import { readFileSync } from 'node:fs';
 import { isTrace } from '../runtime/engines/engine-of.ts';
 import { fillPage, TEMPLATE_NAME } from '../core/trace/stand-alone.ts';
@@ -10,7 +10,7 @@ import type { Pace } from './pace.ts';
 import { traceScenario } from './run-command.ts';
 import { engineForScenario } from './scenario-source.ts';
 
-/** The page with the run of a trace’s file, or of a scenario as it opens. `event`: the moment at which it opens; null: at the start, playing. */
+/** Returns a page with the run from a trace or scenario file. The page opens at `event`, or plays from the start if that is null. */
 export async function standAlonePage(name: string, event: number | null, branch: string | null, pace: Pace): Promise<string> {
   if (branch !== null)
     throw new Refused('html holds all branches of the run, and opens the current one: --branch is for the other formats.');

@@ -1,4 +1,3 @@
-// The types of static-server.mjs.
 import type { Server } from 'node:http';
 
 export function serveFolder(folder: string, base?: string): Server;

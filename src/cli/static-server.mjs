@@ -1,5 +1,5 @@
-// A plain static web server: the files of one folder under some path, and nothing else. For the laboratory on one's own machine, and for the journeys.
-// Plain JavaScript, so that Node runs it as it stands.
+// Static file server for one folder, used by the local lab and the end-to-end tests. Plain JavaScript, so that Node runs it without a build
+// step.
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join, normalize } from 'node:path';
@@ -16,7 +16,7 @@ const TYPES = {
   '.webmanifest': 'application/manifest+json',
 };
 
-/** Not listening yet. `base` begins and ends with a slash. */
+/** Returns a server that is not yet listening. `base` must begin and end with a slash. */
 export const serveFolder = (folder, base = '/') =>
   createServer(async (request, response) => {
     const inside = fileAsked(request.url ?? '/', base);
@@ -29,7 +29,7 @@ export const serveFolder = (folder, base = '/') =>
     }
   });
 
-/** Its place in the folder; null: the address is none, or leads out of it. */
+/** Returns the requested path relative to the folder, or null if the URL is invalid or points outside the folder. */
 function fileAsked(url, base) {
   try {
     const path = decodeURIComponent(new URL(url, 'http://localhost').pathname);

@@ -8,17 +8,17 @@ import { runCli, runNode, useCommandLine, useTempFolder } from './testing.ts';
 const { at, folder } = useTempFolder();
 
 describe('npm run synod', () => {
-  it('runs a ready world, and verifies what it wrote', async () => {
+  it('runs a built-in scenario and verifies its trace', async () => {
     expect(await runCli(['run', 'world:leader-dies', '--until', '2s', '--out', at('a.synod')])).toMatchObject({ code: 0, out: '' });
     expect(await runCli(['verify', at('a.synod')])).toMatchObject({ code: 0, out: expect.stringContaining('equal, 1 branch') });
-    expect(readFileSync(at('a.synod'), 'utf8')).toMatch(/^\{[^\n]*"scripted":[1-9]/); // what the scenario did, nobody can undo
+    expect(readFileSync(at('a.synod'), 'utf8')).toMatch(/^\{[^\n]*"scripted":[1-9]/); // Scripted inputs cannot be undone.
     const other = await runCli(['run', 'world:calm', '--seed', '9']);
     expect([other.code, other.out]).toEqual([0, expect.stringContaining('"seed":9')]);
     expect((await runCli(['verify', '-'], other.out)).code).toBe(0);
-    expect(readdirSync(folder)).toEqual(['a.synod']); // nothing is left beside it
+    expect(readdirSync(folder)).toEqual(['a.synod']); // No temporary file remains.
   });
 
-  it('finds a digest that differs, and goes on after what is no trace', async () => {
+  it('reports a digest mismatch, and continues after an invalid trace', async () => {
     const text = readFileSync(at('a.synod'), 'utf8');
     writeFileSync(at('b.synod'), text.replace(/("digest":")[0-9a-f]{14}("\}\n\{"type":"end")/, '$100000000000000$2'));
     expect(await runCli(['verify', at('b.synod')])).toMatchObject({ code: 1, out: expect.stringContaining('differs at event') });
@@ -28,7 +28,7 @@ describe('npm run synod', () => {
     expect(both.out).toContain('equal');
   });
 
-  it('exports event lines that the checker passes, from a trace as from a world', async () => {
+  it('exports event logs that the checker accepts, and rejects those of a broken world', async () => {
     expect((await runCli(['export', at('a.synod'), '--format', 'events', '--out', at('a.jsonl')])).code).toBe(0);
     expect(await runCli(['check', at('a.jsonl')])).toMatchObject({ code: 0, out: expect.stringContaining('every rule holds') });
     expect(await runCli(['run', 'world:phantom', '--until', '1s', '--out', at('broken.synod')])).toMatchObject({
@@ -43,7 +43,7 @@ describe('npm run synod', () => {
     }
   });
 
-  it('draws the moment that is asked for, and no other', async () => {
+  it('draws the requested event, and rejects one past the end', async () => {
     const picture = await runCli(['export', at('a.synod'), '--format', 'svg', '--event', '120']);
     expect([picture.code, picture.out]).toEqual([0, expect.stringMatching(/^<svg [\s\S]*120 events[\s\S]*<\/svg>\n$/)]);
     const beyond = await runCli(['export', at('a.synod'), '--format', 'svg', '--event', '99999']);
@@ -56,7 +56,7 @@ describe('npm run synod', () => {
     expect((await runCli(['show', at('a.synod'), '--events'])).out.length).toBeGreaterThan(2 * summary.out.length);
   });
 
-  it('opens traces of every version that there has been', { tags: ['slow'] }, async () => {
+  it('opens traces of every format version', { tags: ['slow'] }, async () => {
     const fixtures = readdirSync('src/core/trace/testdata').flatMap((f) => (f.endsWith('.synod') ? [`src/core/trace/testdata/${f}`] : []));
     expect(fixtures.length).toBeGreaterThan(0);
     for (const f of fixtures) {
@@ -87,7 +87,7 @@ describe('npm run synod', () => {
     });
   });
 
-  it('takes a scenario in JSON as in text, and writes the one from the other', async () => {
+  it('accepts scenarios as JSON or text, and converts between them', async () => {
     expect((await runCli(['scenario', 'world:leader-dies', '--json', '--out', at('dies.json')])).code).toBe(0);
     const fromJson = await runCli(['run', at('dies.json'), '--until', '2s']);
     expect(fromJson).toMatchObject({ code: 0, out: readFileSync(at('a.synod'), 'utf8') });
@@ -100,7 +100,7 @@ describe('npm run synod', () => {
     });
   });
 
-  it('prints what the show and trace lines of a scenario ask for, and nothing else', async () => {
+  it("prints only the output of a scenario's show and trace lines", async () => {
     const text = 'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\ncommand v=x to n1\nrun until chosen 1\nshow log\n';
     const log = /^slot +in fact +n1 +n2 +n3\n1 +v=x +v=x applied/m;
     const run = await runCli(['run', '-'], text);
@@ -111,7 +111,7 @@ describe('npm run synod', () => {
     expect(await runCli(['run', '-'], `${text}expect crashed n1\n`)).toMatchObject({ code: 3, err: expect.stringMatching(log) });
   });
 
-  it('reads files as other programs save them, and says what is none', async () => {
+  it("accepts other programs' encodings and line endings, and rejects empty input and folders", async () => {
     const text = 'title Mine\ncluster 3 seed=7\nadd-node\nrun until leader\n';
     const { out } = await runCli(['run', '-'], text);
     writeFileSync(at('word.txt'), text.replace('title', 'Title').replace('add-node', 'Add\u2011node').replaceAll('\n', '\v'));
@@ -139,7 +139,7 @@ describe('npm run synod', () => {
     expect((await runCli(['lesson', at('good.md')])).code).toBe(0);
   });
 
-  it('helps with everything, and with each command', async () => {
+  it('prints general help and help for each command', async () => {
     expect(await runCli(['--help'])).toMatchObject({ code: 0, out: expect.stringContaining('Exit codes') });
     for (const command of COMMAND_NAMES) {
       const help = await runCli([command, '--help']);
@@ -151,7 +151,7 @@ describe('npm run synod', () => {
     for (const { id } of EXPORTS) expect(documented).toContain(`\`${id}\``);
   });
 
-  it('says what it does not understand', async () => {
+  it('exits with 2 on a usage error', async () => {
     for (const args of [
       ['fly'],
       ['run'],
@@ -169,7 +169,7 @@ describe('npm run synod', () => {
     }
   });
 
-  it('says what cannot be read or written, and leaves nothing behind', async () => {
+  it('exits with 3 on a read or write error, and leaves no files behind', async () => {
     const before = readdirSync(folder);
     for (const args of [
       ['run', 'world:none'],
@@ -210,7 +210,7 @@ describe('as a process', () => {
     expect(synod(['fly']).code).toBe(2);
   });
 
-  it('is what npm runs', { tags: ['slow'] }, () => {
+  it("works through the npm script's entry point", { tags: ['slow'] }, () => {
     const { code, out } = runNode(['--import', 'tsx', 'tools/synod.ts', 'show', 'world:calm']);
     expect([code, out]).toEqual([0, expect.stringContaining('nodes, seed')]);
   });

@@ -21,7 +21,7 @@ function rejectFallback(ended: Ended): Ended {
   return ended;
 }
 
-/** Like `runCli`, but allows the fallback to an earlier engine. Only for tests of the fallback and of released files. */
+/** Like `runCli`, but allows the fallback to a legacy engine. Only for tests of the fallback and of released files. */
 export async function runCliWithFallback(args: readonly string[], input = ''): Promise<Ended> {
   const { readSync, writeSync } = fs;
   let unread = Buffer.from(input);

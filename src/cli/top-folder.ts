@@ -1,4 +1,4 @@
-// The folder that everything of Synod stands in: the checkout, or the installed package. Both have a package.json, and the built page in dist/.
+// Finds the root of the checkout or installed package. Both have a package.json and the built app in dist/.
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,3 @@
-// npm run synod -- verify, show: traces executed again, and compared or told.
 import { legible } from '../core/trace/legible.ts';
 import { isRefused } from '../runtime/host/refused.ts';
 import { tracesOf } from '../runtime/traces/traces-of.ts';
@@ -9,7 +8,7 @@ import { paced } from './pace.ts';
 import { sourceWithEngine } from './scenario-source.ts';
 import { done, written } from './working.ts';
 
-/** Executes traces again; one that differs or cannot be read does not stop the rest. */
+/** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
 export async function verifyCommand({ files, progress }: Options): Promise<Exit> {
   let exit: Exit = EXIT.done;
   for (const name of files) {
@@ -28,7 +27,7 @@ export async function verifyCommand({ files, progress }: Options): Promise<Exit>
   return exit;
 }
 
-/** A summary of the current branch, or every event in a sentence. */
+/** `synod show`: prints a summary of a branch, or a description of every event. */
 export async function showCommand({ files, events, branch, out, progress }: Options): Promise<Exit> {
   const source = await sourceWithEngine(files[0]!, branch);
   const traces = await tracesOf(source);

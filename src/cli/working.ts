@@ -1,9 +1,9 @@
-// What an engine does for a command: one part after another, with what it says of how far it is. Its texts are written, or there are none.
+// Drives an engine's generator-based tasks and reports their progress.
 import type { Part, Work } from '../runtime/engines/engine.ts';
 import { writeTexts } from './output.ts';
 import type { Pace } from './pace.ts';
 
-/** Does work that has no texts. */
+/** Runs a task that produces no text and returns its result. */
 export async function done<T>(work: Work<T>, pace: Pace): Promise<T> {
   for (;;) {
     const next = work.next();
@@ -13,7 +13,7 @@ export async function done<T>(work: Work<T>, pace: Pace): Promise<T> {
   }
 }
 
-/** Writes the texts of the work to the file, or to standard output, as they come. Null: whoever read them has gone. */
+/** Streams a task's text to a file or stdout. Returns the task's result, or null if the reader closed the pipe. */
 export async function written<T>(out: string | null, work: Work<T>, pace: Pace): Promise<T | null> {
   let result: T | null = null;
   function* texts(): Generator<string> {

@@ -1,4 +1,4 @@
-// Custom properties (`--node`) may be given in `style`, as CSS allows.
+// Allows CSS custom properties such as `--node` in the `style` prop.
 import 'react';
 
 declare module 'react' {

@@ -1,10 +1,10 @@
-// Colours that stand outside the style sheets, for pictures that are taken away, are those of the tokens.
+// Exported images cannot use the stylesheets, so their hard-coded colors must match the tokens.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { COLOURS, type Colours, type Theme } from '../core/view/picture/colours.ts';
 
-describe('colours of exported pictures', () => {
-  it('are those of the page', () => {
+describe('colors of exported images', () => {
+  it('match the CSS tokens', () => {
     const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
     const blocks: Record<Theme, string> = { light: css.split(':root {')[1]!, dark: css.split("[data-theme='dark'] {")[1]! };
     for (const theme of ['light', 'dark'] as const) {

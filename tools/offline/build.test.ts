@@ -4,8 +4,8 @@ import { withFiles } from './build.ts';
 const SOURCE = "const FILES = '%FILES%';\nconst PAGE = '%PAGE%';\nconst VERSION = '%VERSION%';\n";
 const bytes = (text: string): Buffer => Buffer.from(text);
 
-describe('the worker that keeps the page’s files', () => {
-  it('has the page in it, and knows each other file by its name and hash', () => {
+describe('the offline service worker', () => {
+  it('embeds the page, and lists every other file with its hash', () => {
     const text = withFiles(
       SOURCE,
       new Map([
@@ -19,7 +19,7 @@ describe('the worker that keeps the page’s files', () => {
     ]);
   });
 
-  it('has another version when a byte of any file is another, and the same for the same files', () => {
+  it('changes its version exactly when a file changes', () => {
     for (const name of ['icon.svg', 'index.html']) {
       const of = (text: string): string => withFiles(SOURCE, new Map([[name, bytes(text)]])).split('\n')[2]!;
       expect(of('<svg/>')).toBe(of('<svg/>'));

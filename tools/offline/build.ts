@@ -1,5 +1,4 @@
-// The service worker that lets the page open without a network: a plugin of the page's build that names the files of this build in it. The
-// development server has none.
+// Build plugin that generates the offline service worker with the list of this build's files. The development server has no service worker.
 import { createHash } from 'node:crypto';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
@@ -22,7 +21,7 @@ export function offline(): Plugin {
   };
 }
 
-/** Every file of the build but the worker itself, with its contents. */
+/** Reads every file of the build except the service worker itself. */
 async function filesIn(folder: string): Promise<ReadonlyMap<string, Buffer>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((e) => e.isFile()).map((e) => join(e.parentPath, e.name));
@@ -30,7 +29,7 @@ async function filesIn(folder: string): Promise<ReadonlyMap<string, Buffer>> {
   return new Map(await Promise.all(names.sort().map(async (name) => [name, await readFile(join(folder, name))] as const)));
 }
 
-/** The worker for these files: it has the page in it, and knows the others by their hashes. Another byte in any of them makes another version. */
+/** Fills in the service worker template with the page's HTML and the hashes of the other files. Any changed byte gives a new version. */
 export function withFiles(source: string, files: ReadonlyMap<string, Buffer>): string {
   const hashes = [...files].map(([name, bytes]) => [name, `sha256-${hashOf(bytes)}`] as const);
   const others = Object.fromEntries(hashes.filter(([name]) => name !== PAGE));

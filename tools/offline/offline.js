@@ -1,7 +1,8 @@
-// The page without a network. A service worker keeps every file of one build; build.ts puts them in here by name. It never touches a run: these
-// are stored elsewhere. The page comes from the server while that answers, so that a new build is had by loading it again and a site that moved
-// is followed; its files have their contents in their names, and come from here. `?from=copy` opens what is kept, whatever the server says (the
-// way to the runs of an address that now leads elsewhere), `?from=server` what the server gives, without this worker.
+// Service worker for offline use. It caches every file of one build, as listed by build.ts, and never touches stored runs. The page is
+// network-first, so that a reload picks up a new build and redirects are followed. Assets have content hashes in their names and are
+// cache-first.
+// `?from=copy` forces the cached page, which gives access to the runs of a URL that redirects elsewhere. `?from=server` bypasses this
+// worker.
 const FILES = '%FILES%';
 const PAGE = '%PAGE%';
 const VERSION = '%VERSION%';
@@ -9,19 +10,19 @@ const VERSION = '%VERSION%';
 const HOME = self.registration.scope;
 const OWN = `synod ${HOME} `;
 const CACHE = OWN + VERSION;
-/** A server that has not answered by then counts as gone. */
+/** The cached page is used if the server has not responded within this time. */
 const PATIENCE_MILLIS = 3000;
 
 self.addEventListener('install', (event) => {
-  // Not only when the last tab is closed: an older page may be unable to read what a newer one has stored.
+  // Activate without waiting for tabs to close, because an older page may be unable to read what a newer one has stored.
   self.skipWaiting();
   event.waitUntil(fill());
 });
-// From the first visit on, not from the second.
+// Take control on the first visit instead of the second.
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
-  // What is not Synod's, the browser loads as if this worker were not there.
+  // Leave requests outside Synod to the browser.
   if (method !== 'GET' || !url.startsWith(HOME)) return;
   const name = url.slice(HOME.length).replace(/[?#].*/, '');
   if (mode === 'navigate' && (name === '' || name === 'index.html')) {
@@ -30,12 +31,12 @@ self.addEventListener('fetch', (event) => {
   } else if (Object.hasOwn(FILES, name) || name.startsWith('assets/')) event.respondWith(file(event.request));
 });
 
-/** Keeps what is missing. The page comes last: where it is kept, all is. */
+/** Caches the missing files. The page is stored last, so its presence means that the cache is complete. */
 async function fill() {
   const cache = await caches.open(CACHE);
   const kept = new Set((await cache.keys()).map((request) => request.url));
   const missing = Object.keys(FILES).filter((name) => !kept.has(HOME + name));
-  // Each by itself: after a bad moment of the network, the next attempt has only the rest to load.
+  // Cache files independently, so that a retry after a network failure loads only the rest.
   const attempts = await Promise.allSettled(missing.map((name) => keep(cache, name)));
   const failed = attempts.find((attempt) => attempt.status === 'rejected');
   if (failed !== undefined) throw failed.reason;
@@ -43,48 +44,48 @@ async function fill() {
 }
 
 async function keep(cache, name) {
-  // Many servers give some page where a file is missing, as while a build is being copied there. Only the very bytes will do.
+  // Check integrity, because many servers return a fallback page for a missing file, for example during a deployment.
   const answer = await fetch(HOME + name, { cache: 'no-cache', integrity: FILES[name] });
-  // Without the rest of its headers, and without its way here: an answer that varies would not be found again, a redirected one not be taken.
+  // Drop the other headers and the redirect history: a response with `Vary` might not match later, and a redirected one would be rejected.
   await cache.put(HOME + name, new Response(answer.body, { headers: { 'content-type': answer.headers.get('content-type') ?? '' } }));
 }
 
 async function page(event, wantsCopy) {
   const whole = (await find(HOME, CACHE)) !== undefined;
-  // The browser may have cleared what was kept.
+  // The browser may have evicted the cache.
   event.waitUntil(whole ? clean() : fill().catch(() => undefined));
   if (!whole) return fetch(event.request);
   if (wantsCopy) return copy();
   const silence = new Promise((over) => setTimeout(over, PATIENCE_MILLIS));
   const answer = await Promise.race([fromServer(event.request).catch(() => undefined), silence]);
   if (answer === undefined || answer.status >= 500) return copy();
-  // A redirect reaches a worker as an empty answer with status 0, which the browser follows all the same.
+  // A redirect reaches the worker as an opaque response with status 0, which the browser still follows.
   return answer.status < 400 ? answer : copy(answer.status);
 }
 
-/** The page, whole: a server may begin one and stop. */
+/** Fetches the page and reads its whole body, since a server may stall partway through. */
 async function fromServer(request) {
   const answer = await fetch(request);
   if (!answer.ok || (await answer.clone().text()) === PAGE) return answer;
-  // Of another build: a newer one, or an older one that the browser remembers and whose files the server no longer has.
+  // The page is from another build: a newer one, or a stale one from the HTTP cache whose files are gone from the server. Revalidate it.
   const now = await fetch(request, { cache: 'no-cache' });
   await now.clone().text();
   return now;
 }
 
-/** The page that is kept; it is told with which status the server refused to give one. */
+/** The embedded page. If the server returned an error, its status is passed to the page in `data-refusal`. */
 function copy(refusal) {
   const text = refusal === undefined ? PAGE : PAGE.replace('<html', `<html data-refusal="${refusal}"`);
   return new Response(text, { headers: { 'content-type': 'text/html; charset=utf-8' } });
 }
 
-// A tab that was open before this build came loads the rest of its own files: the server may not have them any more.
+// Also search older caches: a tab opened before this build needs its own files, which the server may have removed.
 const file = async (request) => (await find(request, CACHE)) ?? (await find(request)) ?? fetch(request);
 
-/** What is kept, in one build or in any. Nothing where the browser cannot read it: the server may still answer. */
+/** Looks in one cache or in all. Returns undefined if the cache is unreadable, so that the server can still respond. */
 const find = (request, cacheName) => caches.match(request, { ignoreSearch: true, cacheName }).catch(() => undefined);
 
-/** Drops older builds, once no page is open that may need them. Names come in the order in which they were made: a newer one may be filling. */
+/** Deletes older builds once no open page can need them. Cache names are in creation order; a newer cache may still be filling. */
 async function clean() {
   const open = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   if (open.length > 0) return;

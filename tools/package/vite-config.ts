@@ -1,5 +1,5 @@
-// The part of the installed package that is not the page, built into lib/ as plain JavaScript: the commands, each loaded when it is asked for, and
-// the engine as a library with its types. Nothing has to be installed beside it.
+// Builds the package's lib/ folder as plain JavaScript with no runtime dependencies: the lazily loaded CLI commands, and the engine as a
+// typed library.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
@@ -9,7 +9,7 @@ import { notices } from '../notices.ts';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const INTERFACE = `${ROOT}src/api/index.ts`;
 
-/** The library's types: its interface imports none, so that one file says all of them. */
+/** Emits the library's type declarations. The public API imports no types, so a single file is enough. */
 function types(): Plugin {
   return {
     name: 'synod:types',

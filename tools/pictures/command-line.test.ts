@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { chosenOf, readOptions } from './command-line.ts';
 
-test('forms and states are chosen by name or by how they begin; what does not fit is said', () => {
+test('selects variants and states by name or prefix, and rejects unknown ones', () => {
   expect(readOptions(['--out', 'a', '--forms', 'hall,phone-dark', '--only', 'dialog-,stage-one'])).toMatchObject({
     out: 'a',
     only: ['dialog-', 'stage-one'],

@@ -1,13 +1,13 @@
-// The command line of `npm run pictures`, read: where pictures go, which states, in which forms, and what they are compared with.
+// Parses the arguments of `npm run pictures`.
 import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
 import { FORMS, type Form } from './forms.ts';
 
 export interface Options {
   readonly out: string;
-  /** Names of states, or how they begin: `dialog-`. Empty: all. */
+  /** State names or prefixes such as `dialog-`. Empty selects all states. */
   readonly only: readonly string[];
   readonly forms: readonly Form[];
-  /** A directory of an earlier time, or ''. */
+  /** Directory of baseline screenshots, or ''. */
   readonly against: string;
 }
 
@@ -36,7 +36,7 @@ function formsNamed(names: readonly string[]): readonly Form[] {
   return FORMS.filter((f) => names.some((name) => f.name.startsWith(name)));
 }
 
-/** The states that are meant; a sentence where a name fits none. */
+/** Returns the states that match `only`, or an error message if a name matches none. */
 export function chosenOf(all: readonly string[], only: readonly string[]): readonly string[] | string {
   const unknown = only.find((name) => !all.some((state) => state.startsWith(name)));
   if (unknown !== undefined) return `No state is called ${unknown}, or begins so; there are ${all.join(', ')}.`;

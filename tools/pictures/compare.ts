@@ -1,17 +1,17 @@
-// Two pictures compared, pixel by pixel, by the browser that took them: how much of them differs, and where.
+// Compares two screenshots pixel by pixel in the browser, reporting how much differs and where.
 import type { Page } from '@playwright/test';
 
 export interface Difference {
-  /** Of all pixels, 0 to 1. */
+  /** Fraction of pixels that differ, from 0 to 1. */
   readonly share: number;
-  /** The rectangle that holds all of it: left, top, right, bottom; null where the sizes differ. */
+  /** Bounding box of the differences as left, top, right, bottom. Null if the image sizes differ. */
   readonly where: readonly [number, number, number, number] | null;
 }
 
-/** Channels may differ by so much where letters are drawn anew. */
+/** Per-channel tolerance for variations in text rendering. */
 const TOLERANCE = 12;
 
-/** Null: the same. */
+/** Returns null if the screenshots match. */
 export async function compare(page: Page, before: Buffer, after: Buffer): Promise<Difference | null> {
   if (before.equals(after)) return null;
   return page.evaluate(

@@ -1,12 +1,12 @@
-// The forms in which every state is taken: a laptop, a large screen, the same in presenter mode, a phone, a short one and one held sideways;
-// each in both themes. Those of one window are taken one after another from one opened page.
+// Variants in which every state is captured: laptop, large screen, presenter mode, and regular, short and landscape phones, each in both
+// themes.
 import type { BrowserContextOptions } from '@playwright/test';
 
 export type Screen = 'desk' | 'wide' | 'hall' | 'phone' | 'short' | 'lying';
 export type Theme = 'light' | 'dark';
 
 export interface Form {
-  /** `hall-dark` */
+  /** For example, `hall-dark`. */
   readonly name: string;
   readonly screen: Screen;
   readonly theme: Theme;
@@ -29,11 +29,13 @@ export const sizeOf = (screen: Screen): { readonly width: number; readonly heigh
 
 export const PHONES: readonly Screen[] = ['phone', 'short', 'lying'];
 
-/** Screens for which one opened page does: a window may be made larger, but presenter mode and a phone are there from the beginning. */
+/**
+ * Groups of screens that share one page load. A window can be resized, but presenter mode and phone emulation must be set from the start.
+ */
 export const OPENINGS: readonly (readonly Screen[])[] = [['desk', 'wide'], ['hall'], PHONES];
 
 export function contextOf(screen: Screen): BrowserContextOptions {
   const phone = PHONES.includes(screen);
-  // What is served is what is asked for: nothing that was kept from before answers in its place.
+  // Block service workers, so that cached files cannot replace the served build.
   return { viewport: sizeOf(screen), colorScheme: 'light', isMobile: phone, hasTouch: phone, serviceWorkers: 'block' };
 }

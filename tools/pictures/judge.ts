@@ -1,18 +1,18 @@
-// What a machine can see in a page: text that is cut, that covers other text, that lies outside the window or is too small for a lecture hall; and
-// what axe finds of contrast and of what cannot be scrolled by keys. Everything else is for eyes.
+// Automatic layout checks: text that is clipped, overlapping, outside the window or too small for presenter mode, plus axe rules such as
+// contrast and keyboard scrolling. Everything else needs visual review.
 import type { Page } from '@playwright/test';
 import { faults } from '../../e2e/fits.ts';
 import { findViolations } from '../axe.ts';
 import { PHONES, type Form } from './forms.ts';
 
-/** At 1920 × 1080. */
+/** Minimum font size in presenter mode at 1920 × 1080. */
 const SMALLEST_IN_HALL = 17.9;
 const RULES = ['color-contrast', 'scrollable-region-focusable', 'target-size', 'aria-hidden-focus', 'label', 'button-name'];
 
-/** Colours and what can be reached are those of every form of a theme, so that axe, which takes its time, need not see all of them. */
+/** Axe is slow, and its results hardly vary within a theme, so it runs only on these variants. */
 const FOR_AXE: readonly string[] = ['desk-light', 'desk-dark', 'phone-light'];
 
-/** Sentences, each with what it speaks of. */
+/** Returns a message for each problem, naming the affected element. */
 export async function judge(page: Page, form: Form): Promise<string[]> {
   const seen = await page.evaluate(lookAtText, form.screen === 'hall' ? SMALLEST_IN_HALL : 0);
   if (PHONES.includes(form.screen)) seen.push(...(await faults(page)));
@@ -34,7 +34,7 @@ function lookAtText(smallest: number): string[] {
   const nameOf = (e: Element): string => `${e.tagName.toLowerCase()}.${(e.getAttribute('class') ?? '').split(' ')[0]}`;
   if (document.documentElement.scrollWidth > width) found.add(`wide: the page is ${document.documentElement.scrollWidth} wide`);
 
-  /** What of the box is not scrolled or cut away; null: nothing. */
+  /** The part of a box that is not scrolled or clipped away, or null if none is visible. */
   const shownOf = (element: Element, box: DOMRect): DOMRect | null => {
     let [l, t, r, b] = [box.left, box.top, box.right, box.bottom];
     for (let e: Element | null = element; e !== null; e = e.parentElement) {
@@ -69,13 +69,13 @@ function lookAtText(smallest: number): string[] {
       if (box.left < -1 || box.top < -1 || box.right > width + 1 || box.bottom > height + 1)
         found.add(`outside: ${nameOf(element)} “${words.slice(0, 40)}”`);
     }
-    // A picture's preview is a picture.
+    // An export preview is an image, so its text may be small.
     if (smallest > 0 && element.closest('.export-preview') === null && sizeOf(element) < smallest)
       found.add(`small: ${sizeOf(element).toFixed(1)} px ${nameOf(element)} “${words.slice(0, 30)}”`);
   }
 
   for (const e of document.querySelectorAll('body *')) {
-    // Of a legend as much is shown as there is room for.
+    // Legends intentionally show only as much as fits.
     if (e.closest('.unseen, svg, .stage-legend, .log-legend, .space-time-legend') !== null || !e.checkVisibility()) continue;
     const style = getComputedStyle(e);
     const cutX = ['hidden', 'clip'].includes(style.overflowX) && e.scrollWidth > e.clientWidth + 1;

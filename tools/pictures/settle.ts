@@ -1,5 +1,5 @@
-// When a page stands still: its letters are there, nothing is loading, nothing moves, and nothing has changed for some frames. A page that plays
-// never does; it is taken after as many frames as one that stands still may need.
+// A page has settled when its fonts are loaded, nothing is loading or animating, and the DOM is unchanged for several frames. A playing
+// page never settles, so the wait is capped.
 import type { Page } from '@playwright/test';
 
 const QUIET_FRAMES = 6;

@@ -1,4 +1,4 @@
-// Every state of the page that there are pictures of: a name, and how it is brought about. What is new in the page is entered here.
+// All UI states to capture, each with the steps that produce it. Add new UI states here.
 import { DIALOGS } from './states/dialogs.ts';
 import { DRAWERS } from './states/drawers.ts';
 import { HOMEWORK } from './states/homework.ts';

@@ -1,4 +1,5 @@
-// Takes the pictures: each state brought about once for each kind of window, then seen in each form of it, judged, and compared with an earlier one.
+// Captures screenshots. Each state is set up once per kind of window, then captured in every size and theme, checked, and compared with a
+// baseline.
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
@@ -19,12 +20,12 @@ export interface Work {
 export interface Outcome {
   readonly taken: number;
   readonly failures: readonly string[];
-  /** What was seen → in which forms. */
+  /** Maps each problem found to the screenshot variants that show it. */
   readonly seen: ReadonlyMap<string, readonly string[]>;
   readonly differs: readonly string[];
 }
 
-/** One state, in every form that is wanted. */
+/** Captures one state in every requested variant. */
 export async function take(work: Work, name: string, state: State): Promise<Outcome> {
   const failures: string[] = [];
   const differs: string[] = [];
@@ -37,7 +38,7 @@ export async function take(work: Work, name: string, state: State): Promise<Outc
     const first = screens === PHONES ? 'phone' : forms[0]!.screen;
     const context = await work.browser.newContext({ ...contextOf(first), baseURL: work.address });
     try {
-      // The functions that run in the page carry a mark of the tool that compiled them.
+      // Functions passed to the page call `__name`, a helper that the compiler inserts.
       await context.addInitScript('globalThis.__name = (f) => f;');
       const tour = new Tour(context, await watched(await context.newPage(), (error) => note(`error: ${error}`, first)), first);
       await state(tour);
@@ -62,7 +63,7 @@ async function watched(page: Page, onError: (error: string) => void): Promise<Pa
   return Promise.resolve(page);
 }
 
-/** Returns how it differs from the earlier one, or ''. */
+/** Returns a description of the difference from the baseline, or '' if there is none. */
 async function one(work: Work, page: Page, name: string, form: Form, note: (what: string, form: string) => void): Promise<string> {
   await resize(page, form.screen);
   await page.emulateMedia({ colorScheme: form.theme });

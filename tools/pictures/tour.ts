@@ -1,18 +1,18 @@
-// How a state is brought about: the page opened, standing still, in a world, at a condition; and the hands that open what is to be seen. Built on
-// the journeys' Lab: every step waits for what it leads to, none for time.
+// Drives the page into the state for a screenshot. Built on the end-to-end tests' `LabPage`: every step waits for its result, never for a
+// fixed time.
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { Lab } from '../../e2e/lab.ts';
 import { WORLDS } from '../../src/core/scenario/worlds.ts';
 import type { Input } from '../../src/core/sim/inputs.ts';
 import type { Screen } from './forms.ts';
 
-/** Messages under way that are gone through for one of a kind. */
+/** Maximum number of in-flight messages to cycle through when looking for a message type. */
 const MOST_FLIGHTS = 120;
 
 export class Tour {
   readonly context: BrowserContext;
   readonly screen: Screen;
-  /** Of the page whose picture is taken. */
+  /** Driver for the page being captured. */
   lab: Lab;
 
   constructor(context: BrowserContext, page: Page, screen: Screen) {
@@ -29,7 +29,7 @@ export class Tour {
     return this.screen === 'phone';
   }
 
-  /** The page as it is kept for somebody who has paused it; in presenter mode where that is the form. */
+  /** Opens the page paused, with the given stored preferences. Uses presenter mode for the projector screen. */
   async open(address = '', kept: Readonly<Record<string, unknown>> = {}): Promise<void> {
     const state = { playOnStart: false, presenter: this.screen === 'hall', ...kept };
     await this.page.addInitScript((s) => {
@@ -39,7 +39,7 @@ export class Tour {
     await this.lab.pause();
   }
 
-  /** The page in a ready world, with more lines after its own, standing still. */
+  /** Opens a built-in scenario with extra lines appended, and pauses. */
   async world(id: string, ...more: readonly string[]): Promise<void> {
     const world = WORLDS.find((w) => w.id === id);
     if (world === undefined) throw new Error(`No ready world is called ${id}.`);
@@ -74,7 +74,7 @@ export class Tour {
     return (await this.lab.digest()).event;
   }
 
-  /** A key for the page as a whole, wherever the focus is. */
+  /** Presses global shortcuts, removing focus from the active element first. */
   async key(...keys: readonly string[]): Promise<void> {
     for (const key of keys) {
       await this.page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur());
@@ -82,7 +82,7 @@ export class Tour {
     }
   }
 
-  /** A drawer by its place in the rail, from 1. */
+  /** Opens a drawer by its 1-based position in the rail. */
   async drawer(place: number): Promise<Locator> {
     await this.key(`Shift+Digit${place}`);
     const drawer = this.page.locator('#drawer');
@@ -91,7 +91,7 @@ export class Tour {
     return drawer;
   }
 
-  /** Scrolls what it stands in until it is at the top. */
+  /** Scrolls an element to the top of its container. */
   async toTop(what: Locator): Promise<void> {
     await what.evaluate((e) => e.scrollIntoView({ block: 'start' }));
   }
@@ -107,7 +107,7 @@ export class Tour {
     return this.page.locator('.inspector');
   }
 
-  /** Selects the first message under way of a kind. */
+  /** Selects the first in-flight message of the given type. */
   async message(kind: string): Promise<void> {
     const state = this.inspector().locator('.inspector-state');
     for (let i = 0; i < MOST_FLIGHTS; i++) {
@@ -118,7 +118,7 @@ export class Tour {
     throw new Error(`No ${kind} is under way.`);
   }
 
-  /** A node's own details, on a phone in their tab. */
+  /** Selects a node and waits for its details in the inspector. */
   async node(id: number): Promise<void> {
     await this.key(String(id));
     await expect(this.inspector()).toContainText('What it knows');
@@ -128,7 +128,7 @@ export class Tour {
     if (this.phone) await this.page.getByRole('tab', { name }).click();
   }
 
-  /** The menu of something on the stage. */
+  /** Opens the context menu of an element on the stage. */
   async menu(what: Locator): Promise<void> {
     await what.click({ button: 'right' });
     await expect(this.page.getByRole('menu')).toBeVisible();

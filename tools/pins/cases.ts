@@ -4,7 +4,10 @@ const DATA = 'tools/pins/testdata';
 export const RECORD_FILE = `${DATA}/cli.jsonl`;
 export const LIBRARY_FILE = `${DATA}/library.d.ts.txt`;
 
-/** `fields`: the names and types of the JSON fields. `values`: their values too, which suits only output that a new engine does not change. */
+/**
+ * How much of a command's output is pinned. `fields` pins the names and types of JSON fields. `values` also pins their values, so use it
+ * only for output that a new engine does not change.
+ */
 export type PinLevel = 'exit code' | 'fields' | 'values';
 
 export interface Pin {

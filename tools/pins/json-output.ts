@@ -2,7 +2,7 @@
 
 /** Fields that hold sentences for people. Their wording may change, so only their type is pinned. */
 const PROSE_FIELDS = ['why', 'says'];
-/** Fields that tell the variants of an object apart. */
+/** Discriminator fields of tagged unions. */
 const TAG_FIELDS = ['type', 'kind', 'ph', 'cat'];
 /** Maps whose keys depend on the run. */
 const COUNTER_FIELDS = ['coverage'];

@@ -1,5 +1,5 @@
-// The template of the stand-alone page: the app built a second time, into one script and one sheet of styles, both packed into one HTML file
-// that may ask for nothing from anywhere. A plugin of the page's build; the development server makes it when it is asked for.
+// Vite plugin that builds the standalone page template: the app as one script and one stylesheet, packed into an HTML file that makes no
+// network requests. The development server builds it on demand.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -30,7 +30,7 @@ export function standAlone(): Plugin {
   };
 }
 
-/** The whole page, without a run in it. */
+/** Builds the standalone page with no run embedded. */
 export async function buildTemplate(): Promise<string> {
   const { program, styles } = await buildParts();
   const { code: start } = await transformWithOxc(beside('start.js'), 'start.js', { sourcemap: false });
@@ -43,7 +43,7 @@ export async function buildTemplate(): Promise<string> {
   return beside('template.html').replaceAll(/<!-- %([A-Z]+)% -->/g, (_, name: string) => parts[name]!);
 }
 
-/** Only these scripts run, and nothing is loaded: what stands in the page, and what it has made itself (blobs, pictures as data). */
+/** Content Security Policy that allows only the given scripts, inline content, and blob or data URLs. */
 function policy(scripts: readonly string[]): string {
   const hashes = scripts.map((s) => `'sha256-${createHash('sha256').update(s).digest('base64')}'`);
   return [
@@ -63,7 +63,7 @@ const packed = (id: string, text: string): string =>
   `<script type="text/plain" id="${id}">${gzipSync(text, { level: 9 }).toString('base64')}</script>`;
 
 async function buildParts(): Promise<{ readonly program: string; readonly styles: string }> {
-  // The development server has named another kind of build; the page is for others in any case.
+  // The development server sets `NODE_ENV`, but the standalone page is always a production build.
   const { NODE_ENV } = process.env;
   process.env['NODE_ENV'] = 'production';
   try {

@@ -1,4 +1,4 @@
-// The stand-alone page's own start: unpacks the styles and the program that stand in it, and begins. Nothing is asked for from elsewhere.
+// Bootstraps the standalone page: decompresses the embedded styles and script and runs them, without network requests.
 (function () {
   function say(words) {
     document.getElementById('root').textContent = words;
@@ -15,7 +15,7 @@
     element.textContent = text;
     document.head.append(element);
   }
-  // This browser is too old, and the page says so.
+  // The browser is unsupported, and the page already shows a message about it.
   if (document.getElementById('root') === null) return;
   Promise.all([unpack('synod-styles'), unpack('synod-program')]).then(
     function (texts) {

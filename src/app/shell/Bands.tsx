@@ -1,5 +1,5 @@
-// Bands across the page: a world broken on purpose, a check that found a violation, an engine that halted, a run that is read-only here.
-// They stay as long as what they say is true.
+// Full-width banners for a deliberately broken world, a violation, a halted engine and a read-only run. Each stays while its condition
+// holds.
 import { ChevronDown, ChevronUp, FastForward, Hammer, Lock, OctagonAlert, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { answersEarly } from '../../core/sim/config.ts';
@@ -155,7 +155,7 @@ interface BandProps {
 }
 
 function Band({ tone, icon: Icon, title, broken = false, action, children }: BandProps) {
-  // Only on a phone, where it would take the room of what it speaks of.
+  // Applies only on phones, where the text is collapsed to leave room for the cluster.
   const [whole, setWhole] = useState(false);
   return (
     <div className={`band${broken ? ' band-broken' : ''}`} data-tone={tone}>

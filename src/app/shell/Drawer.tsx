@@ -1,4 +1,4 @@
-// The drawer beside the stage: a frame with title and close, around what the rail has opened. Its contents are loaded when first wanted.
+// Side drawer that holds the panel selected in the rail. Each panel is loaded on first use.
 import { lazy, useEffect, useLayoutEffect, useRef, type ComponentType, type RefObject } from 'react';
 import { ChartSpline, PlugZap, X } from 'lucide-react';
 import { powerFailure } from '../../ui/state/actions.ts';
@@ -47,7 +47,7 @@ const DRAWERS: Readonly<Record<DrawerName, { readonly title: string; readonly ta
 
 export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
   const name = useChoices((c) => c.drawer);
-  // Kept open from the last time, it comes with the page, and takes the focus from nobody.
+  // A drawer restored on page load must not take focus.
   const came = useRef(true);
   useEffect(() => {
     came.current = false;
@@ -93,7 +93,7 @@ function Frame({ name, sheet, came }: FrameProps) {
         )}
         <IconButton icon={X} label={`Close ${title}`} look="quiet" size="sm" keys="clear" onClick={closeDrawer} />
       </header>
-      {/* By name: a drawer opened anew begins at its top. It can be scrolled by keyboard also where nothing in it takes focus. */}
+      {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
         {name === 'disks' && sheet && <PowerFailure />}
         <PanelBoundary loading={<p className="drawer-waiting">Loading</p>}>
@@ -104,7 +104,7 @@ function Frame({ name, sheet, came }: FrameProps) {
   );
 }
 
-/** A drawer that opens takes the focus, so that the next key is for what is in it, and gives it back when it closes. */
+/** Moves focus into the drawer when it opens, and restores focus when it closes. */
 function useFocusTaken(name: DrawerName, came: RefObject<boolean>) {
   const ref = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
@@ -115,7 +115,7 @@ function useFocusTaken(name: DrawerName, came: RefObject<boolean>) {
     };
   }, []);
   useLayoutEffect(() => {
-    // Its own tabs keep the focus when they change it.
+    // Switching drawers with the drawer's own tabs leaves focus on the tabs.
     if (came.current || ref.current!.contains(document.activeElement)) return;
     ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
   }, [name, came]);

@@ -1,5 +1,4 @@
-// A saved run dropped anywhere on the page, or pasted outside a text field (its text, or a link to it), is opened. Here it is only caught;
-// what it is, is judged in app/incoming.ts.
+// Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/incoming.ts classifies and opens them.
 import { useEffect, useState } from 'react';
 import { FolderOpen } from 'lucide-react';
 import type { Brought } from '../incoming.ts';
@@ -53,11 +52,11 @@ function listen(setOver: (over: boolean) => void): () => void {
   };
 }
 
-/** The browser shows it during the event only. */
+/** Copies the data synchronously, because the browser exposes it only during the event. */
 function whatIn(data: DataTransfer | null): Brought {
   const entries = [...(data?.items ?? [])].map((item) => (item.kind === 'file' ? item.webkitGetAsEntry() : null));
   const folders = entries.filter((entry) => entry !== null).filter((entry): entry is FileSystemDirectoryEntry => entry.isDirectory);
-  // A folder is among the files as well, and cannot be read as one.
+  // Folders also appear in `files`, but cannot be read as files.
   const names = new Set(folders.map((f) => f.name));
   return { files: [...(data?.files ?? [])].filter((f) => !names.has(f.name)), folders, text: data?.getData('text/plain') ?? '' };
 }

@@ -1,4 +1,4 @@
-// The top line: which world, whether it holds, where it is kept, and what can be done with the run as a whole.
+// Page header: the world's name, check status, storage status, and actions on the whole run.
 import { lazy } from 'react';
 import {
   CircleQuestionMark,
@@ -90,7 +90,7 @@ export function Header({ mode }: { readonly mode: LayoutMode }) {
   );
 }
 
-/** What does not fit on the top line of a phone or a tablet. */
+/** Overflow menu for header actions that do not fit on a phone or tablet. */
 function MoreMenu() {
   const theme = useChoices((c) => c.theme);
   return (

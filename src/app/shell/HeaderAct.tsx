@@ -1,8 +1,8 @@
-// What can be done with the run as a whole: a picture with its word below, as on the rail. The word goes where there is no room for it.
+// Header button with a caption below its icon, like the rail buttons. The caption is hidden when space is short.
 import { IconButton, type IconButtonProps } from '../../ui/kit/Button.tsx';
 
 interface HeaderActProps extends IconButtonProps {
-  /** Part of the label. */
+  /** Visible caption. Must be part of the accessible label. */
   readonly word: string;
 }
 

@@ -1,4 +1,4 @@
-// The keys to begin with, what the signs mean, and the words that are used: one visual language for every view, so one legend.
+// Help drawer: essential shortcuts, a legend shared by all views, and a glossary.
 import type { ReactNode } from 'react';
 import { Columns2, Keyboard } from 'lucide-react';
 import { openDialog } from '../../ui/state/choices.ts';

@@ -1,11 +1,11 @@
-// The keys: the few that matter first, large; then all others by group.
+// Lists keyboard shortcuts: the essential ones prominently, then the rest by group.
 import { KEY_NAMES, keySpec, type KeyName, type KeySpec } from '../../ui/state/keys.ts';
 import { KeyCap, useKeyWorks } from '../../ui/kit/KeyHint.tsx';
 import './help.css';
 
 const GROUPS: readonly KeySpec['group'][] = ['Time', 'Looking', 'Acts', 'Page'];
 
-/** With these one can do the whole of the main story: watch, step, break, see what comes of it. */
+/** The shortcuts needed to watch a run, step through it, crash the leader and see the outcome. */
 const FIRST: readonly KeyName[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
 
 export function FirstKeys() {

@@ -1,4 +1,4 @@
-// The list of keys, made from the same table that handles them; and whether letters are keys at all.
+// Lists the keyboard shortcuts, generated from the table that handles them, with a switch to disable letter shortcuts.
 import { closeDialog, useChoices } from '../../ui/state/choices.ts';
 import { Switch } from '../../ui/kit/Choose.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';

@@ -1,4 +1,4 @@
-// The link where the clipboard is out of reach: in a field, selected, to be copied by hand.
+// Fallback when the clipboard is unavailable: shows the link preselected for manual copying.
 import { asksMeasurement } from '../../features/compare/state/asks-measurement.ts';
 import { useChoices } from '../../ui/state/choices.ts';
 import { whoRefuses } from '../../ui/state/link-length.ts';
@@ -29,7 +29,7 @@ export function LinkDialog() {
         rows={6}
         value={link}
         ref={(field) => {
-          // After the dialog has taken the focus for itself.
+          // Wait until the dialog has moved focus to itself.
           requestAnimationFrame(() => field?.select());
         }}
         onFocus={(e) => e.currentTarget.select()}

@@ -1,4 +1,4 @@
-// The page's voice: the one live region. Screen readers say what is added to it (ui/state/speech.ts); what was said last can be read again in it.
+// The page's only ARIA live region. Screen readers announce what ui/state/speech.ts adds, and recent announcements can be reread here.
 import { useEffect } from 'react';
 import { useChoices } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
@@ -17,7 +17,7 @@ export function LiveRegion() {
   );
 }
 
-/** Where the thing selected has the focus, the screen reader says by itself that it was pressed. */
+/** Screen readers already announce the selection of these elements when they have focus. */
 const OWN_WORDS = '[data-card], [data-flight], [data-client], [role=grid], .event';
 
 function listen(): () => void {

@@ -1,4 +1,4 @@
-// The mark: five members in a ring, one of them speaking.
+// Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
   const turn = ((n - 1) / 5) * 2 * Math.PI - Math.PI / 2;
   return { n, x: 12 + 8.4 * Math.cos(turn), y: 12.6 + 8.4 * Math.sin(turn) };

@@ -1,5 +1,5 @@
-// The notices, above the time bar at the right, each until it is dismissed. On a phone they have a line of their own, so that they cover nothing, and
-// all but errors go by themselves.
+// Shows notices at the right above the timeline until they are dismissed. On phones they get their own row so that they cover nothing, and
+// all but errors dismiss automatically.
 import { dismissNotice, useRunState } from '../../ui/state/run-state.ts';
 import { Notices } from '../../ui/kit/Notices.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
@@ -7,7 +7,7 @@ import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 export function NoticeArea() {
   const notices = useRunState((s) => s.notices);
   const phone = useLayoutMode() === 'phone';
-  // That another tab has the run is said by a band, for as long as it is so.
+  // A banner already shows that the run is open in another tab.
   const shown = notices.filter((n) => n.id !== 'storage-read-only');
   return (
     <div className="notice-area">

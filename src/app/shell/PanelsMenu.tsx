@@ -1,4 +1,4 @@
-// Which panels stand beside the stage.
+// Menu that shows and hides the panels next to the stage.
 import { LayoutPanelLeft } from 'lucide-react';
 import { PANELS, setPanelOpen, useChoices, type PanelName } from '../../ui/state/choices.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';

@@ -1,5 +1,5 @@
-// The main area of a phone: the stage, and one panel with tabs; or, while something is read, that, and above it what it speaks of: the stage, the log
-// or the events. A drawer comes in the panel's place. phone.css says where the two stand.
+// Main area on a phone: the stage and one tabbed panel. While a guide (lesson, assignment or lecture notes) is open, it replaces the panel,
+// and tabs above it switch between stage, log and events. An open drawer also replaces the panel. See phone.css for the layout.
 import { lazy, type ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
 import { useGuide, type Guide } from '../../features/homework/state/assigned.ts';
@@ -38,7 +38,7 @@ export function PhoneMain() {
   const guide = useGuide();
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const lying = usePhoneShape() === 'lying';
-  // Controls leave the stage in sight, where one sees what they do; what is read has all the room. Beside the stage there is room for both.
+  // Control drawers leave the stage visible so that their effect can be seen; other drawers cover it. In landscape there is room for both.
   const covered = !lying && drawer !== null && !CONTROL_DRAWERS.includes(drawer);
   return (
     <div className="phone" data-covered={covered || undefined} data-nodes={crowding(nodes)}>
@@ -62,7 +62,7 @@ function Part({ name }: { readonly name: PanelName }) {
   );
 }
 
-/** What a lesson speaks of, one tap from another. */
+/** Tabs for the views that a guide refers to. */
 function Views() {
   const view = useChoices((c) => c.phoneView);
   return (
@@ -123,7 +123,7 @@ function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: Ph
   );
 }
 
-/** A lesson, an assignment, a lecturer's notes; and, once something is selected, its details in their place. */
+/** Shows the guide, with a tab for the inspector once something is selected. */
 function Read({ guide }: { readonly guide: NonNullable<Guide> }) {
   const selected = useChoices((c) => c.selection !== null);
   const details = useChoices((c) => c.phoneTab === 'inspector') && selected;
@@ -138,7 +138,7 @@ function Read({ guide }: { readonly guide: NonNullable<Guide> }) {
             {PANELS.inspector.label}
           </Tabs.Trigger>
         </Tabs.List>
-        {/* It goes on while something else is looked at. */}
+        {/* Stays mounted, so that the guide keeps running behind the inspector tab. */}
         <Tabs.Content value="lesson" className="phone-panel" tabIndex={-1} forceMount>
           <GuidePanel guide={guide} />
         </Tabs.Content>

@@ -1,4 +1,4 @@
-// The left rail: one button for each drawer. On a phone the same stands along the foot of the page.
+// Navigation rail with one button per drawer: on the left, or at the bottom on phones.
 import {
   Activity,
   ChartNoAxesColumn,
@@ -25,7 +25,7 @@ interface Item {
   readonly icon: LucideIcon;
   readonly says: string;
   readonly keys?: KeyName;
-  /** Begins a group: what to begin with · what to change · what comes of it · about the run. */
+  /** Starts a group. The groups are starting points, settings, results, and the run itself. */
   readonly first?: true;
 }
 
@@ -50,17 +50,17 @@ const ITEMS: readonly Item[] = [
   { drawer: 'help', label: 'Help', icon: CircleQuestionMark, says: 'Signs, words and keys', keys: 'keys' },
 ];
 
-/** Drawers that a phone reaches through one button, by tabs in the sheet. */
+/** Drawers that share one button on phones and appear as tabs. */
 export const CONTROL_DRAWERS: readonly Drawer[] = ['cluster', 'network', 'disks', 'clients'];
 
-/** Two drawers behind one button, by tabs. */
+/** Lesson and assignment drawers, which share one rail button and appear as tabs. */
 export const LESSON_DRAWERS: readonly Drawer[] = ['lessons', 'homework'];
-/** Three drawers behind one button, by tabs. */
+/** Checking drawers, which share one rail button and appear as tabs. */
 export const CHECK_DRAWERS: readonly Drawer[] = ['checks', 'search', 'explore'];
-/** The same on a phone. */
+/** Run drawers, which share one rail button on phones only. */
 export const RUN_DRAWERS: readonly Drawer[] = ['notes', 'runs'];
 
-/** The open drawer that stands behind the button, or null. */
+/** Returns the open drawer if it belongs to this button, otherwise null. */
 function openBehind(
   { drawer }: Item,
   open: Drawer | null,

@@ -1,4 +1,4 @@
-// Asked before a run that the person has acted in is replaced: what would be lost, and the way to keep it.
+// Confirms replacing a run that the user has changed, and offers to save it first.
 import { useAsking } from '../../ui/state/replacing.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';

@@ -1,4 +1,4 @@
-// The page: top line, rail, drawer, main area, time. Everything that is always there, whatever is shown.
+// Application shell: header, rail, drawer, main area and timeline.
 import { lazy, useEffect, useState } from 'react';
 import { useChoices } from '../../ui/state/choices.ts';
 import { useAsking } from '../../ui/state/replacing.ts';
@@ -32,7 +32,7 @@ export function Shell() {
   const embed = useChoices((c) => c.embed);
   const mode = useLayoutMode(embed);
   const shape = usePhoneShape();
-  // The lecturer’s window speaks for both.
+  // The projector window has no live region, because the presenter's window makes the announcements.
   const ownWindow = useChoices((c) => c.lecture !== 'projector');
   const hall = useChoices((c) => c.lecture === 'hall' || c.lecture === 'projector');
   if (hall)
@@ -101,7 +101,7 @@ function Middle({ mode }: { readonly mode: LayoutMode }) {
   );
 }
 
-/** On a slide: the stage, and nothing beside it. */
+/** Main area when embedded in a slide: only the stage. */
 function EmbedMiddle() {
   const title = useRunState((s) => s.run?.title ?? '');
   return (
@@ -118,10 +118,10 @@ function EmbedMiddle() {
   );
 }
 
-/** What takes longer than one waits for without a word. */
+/** Show progress if opening a run takes longer than this. */
 const LONG_MILLIS = 3_000;
 
-/** Whatever a run does that is being opened, there is a way out of it. */
+/** Offers recovery actions when opening a run is slow or fails. */
 function Opening() {
   const stopped = useRunState((s) => s.engine === 'stopped');
   const opens = useRunState((s) => s.engine !== 'ready' || s.opening !== null);
@@ -137,13 +137,13 @@ function Opening() {
   return <NoticeBoundary>{(stopped || (opens && long)) && <WaysOut />}</NoticeBoundary>;
 }
 
-/** In a lecture too: a lesson may go on with another run. */
+/** Also rendered in the audience view, because a lesson may switch to another run. */
 function AskToReplace() {
   const asked = useAsking((a) => a.question !== null);
   return <NoticeBoundary>{asked && <ReplaceDialog />}</NoticeBoundary>;
 }
 
-/** Menus and tooltips, loaded once there is something on the stage, or with the first menu. */
+/** Loads the menu and tooltip code after the first frame, or when the first menu opens. */
 function Popups() {
   const wanted = useMenu((m) => m.open);
   const started = useRunState((s) => s.frame !== null);
@@ -169,7 +169,7 @@ function SkipLinks() {
   );
 }
 
-/** The address names the moment shown: a skip link must not change it. */
+/** Moves focus without navigating, because the URL fragment encodes the playhead position. */
 function focusInstead(event: { preventDefault: () => void }, id: string): void {
   event.preventDefault();
   document.getElementById(id)?.focus();

@@ -1,4 +1,4 @@
-// Two facts that are always in sight: whether the checks hold, and where the run is kept.
+// Header chips that show whether the checks hold and where the run is stored.
 import { Check, FileCode, HardDrive, Lock, MemoryStick, OctagonAlert } from 'lucide-react';
 import { alone } from '../../ui/state/alone.ts';
 import { toggleDrawer } from '../../ui/state/choices.ts';

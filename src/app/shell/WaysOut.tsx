@@ -1,4 +1,4 @@
-// Where opening a run takes long, or fails: how far it is, and what one can do instead of waiting.
+// Shown when opening a run is slow or fails: displays progress and recovery actions.
 import { Download, Globe, RotateCcw, X } from 'lucide-react';
 import { alone } from '../../ui/state/alone.ts';
 import { saveStored, startFresh, stopOpening, tryAgain } from '../../features/runs/state/rescue.ts';

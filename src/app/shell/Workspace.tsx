@@ -1,6 +1,6 @@
-// The main area with room: stage beside log over events; left of it what is read: a lesson, an assignment, the lecturer's notes. On an upright tablet
-// the stage stands over the others. The inspector has its place beside the events where there is room; otherwise it comes in their place, and where
-// they are closed it lies over a corner. So selecting moves nothing. Panels can be resized, closed, and brought back at the right edge.
+// Main area on larger screens: the guide (lesson, assignment or lecture notes), then the stage, then the log above the events. On a
+// portrait tablet the stage is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
+// corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
 import { lazy, type ReactNode } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { select } from '../../ui/state/actions.ts';
@@ -16,7 +16,7 @@ import { PANEL_TITLES } from './PanelsMenu.tsx';
 import { useLayout } from './use-layout.ts';
 import './workspace.css';
 
-// Log and events bring their own machinery: the page and its cluster stand before they are there.
+// Loaded lazily, so that the shell and stage render first.
 const LogPanel = lazy(async () => ({ default: (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel }));
 export const EventList = lazy(async () => ({ default: (await import('../../ui/panels/events/EventList.tsx')).EventList }));
 export const Inspector = lazy(async () => ({ default: (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector }));
@@ -31,13 +31,12 @@ interface OpenPanels {
   readonly log: boolean;
   readonly events: boolean;
   readonly inspector: boolean;
-  /** The inspector lies over a corner. */
+  /** Whether the inspector floats over a corner. */
   readonly floats: boolean;
 }
 
-/** Which panels stand there now. */
 function useOpenPanels(mode: LayoutMode, guided: boolean): OpenPanels {
-  // Text, lesson and cluster side by side leave no room for more.
+  // The editor, the lesson and the stage leave no room for other panels.
   const writing = useChoices((c) => c.drawer === 'writing') && mode !== 'wide';
   const closed = useChoices((c) => c.closed);
   const selected = useChoices((c) => c.selection !== null && c.selection.kind !== 'event');
@@ -83,7 +82,7 @@ function SideBySide({ guide, open }: PanelsProps) {
   return (
     <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
       {lesson && (
-        // Without panels at its side, a lesson has more of the room.
+        // The lesson is wider when there are no side panels.
         <Panel id="lesson" minSize="20%" defaultSize={sided ? '33%' : '44%'}>
           <GuidePanel guide={guide} />
         </Panel>
@@ -102,7 +101,7 @@ function SideBySide({ guide, open }: PanelsProps) {
   );
 }
 
-/** The stage over log and events; or over what is read, with log and events beside it. */
+/** Tablet layout: the stage on top, with the guide, log and events below it. */
 function Stacked({ guide, open }: PanelsProps) {
   const below = guide !== null || isSided(open);
   const { key, ...sizes } = useLayout('stack', ['stage', below ? 'below' : ''].filter(Boolean));
@@ -139,7 +138,7 @@ function ReadBeside({ guide, open }: PanelsProps) {
   );
 }
 
-/** What is read beside the cluster. */
+/** Shows the current guide: a lesson, an assignment or the lecturer's notes. */
 export function GuidePanel({ guide }: { readonly guide: Guide }) {
   return (
     <PanelBoundary key={guide} onClose={guide === 'lesson' ? leaveLesson : guide === 'assignment' ? () => showSheet(false) : undefined}>
@@ -148,7 +147,7 @@ export function GuidePanel({ guide }: { readonly guide: Guide }) {
   );
 }
 
-/** Stage, and under it a line that says what is seen and what to try. */
+/** The stage, with hints and a description of the current state below it. */
 function StageColumn() {
   return (
     <div className="workspace-column" data-part="stage">
@@ -169,7 +168,7 @@ function StageColumn() {
 interface SideProps {
   readonly open: OpenPanels;
   readonly orientation: 'horizontal' | 'vertical';
-  /** The log’s part, where there is something beside or below it. */
+  /** Default size of the log when it shares the area with other panels. */
   readonly log?: string;
 }
 
@@ -213,7 +212,7 @@ function Lower({ open }: { readonly open: OpenPanels }) {
       {open.events && open.inspector && <Grip orientation="horizontal" label="Events and inspector" />}
       {open.inspector && (
         <Panel id="inspector" minSize="30%">
-          {/* Closing it is selecting nothing: it comes again with the next selection. Where it shows nothing, its place is given up. */}
+          {/* Closing clears the selection, so the inspector returns with the next one. Closing an empty inspector hides the panel. */}
           <Part name="inspector" onClose={closeInspector}>
             <PanelBoundary>
               <Inspector />
@@ -230,7 +229,7 @@ function closeInspector(): void {
   else select(null);
 }
 
-/** The place of a panel whose code is on its way. */
+/** Placeholder for a panel whose code is still loading. */
 export function PanelComing() {
   return <div className="kit-panel" aria-hidden />;
 }
@@ -255,7 +254,7 @@ function Grip({ orientation, label }: { readonly orientation: 'horizontal' | 've
   return <Separator className="workspace-grip" data-across={orientation} aria-label={`Divide: ${label}`} />;
 }
 
-/** Closed panels, at the right edge, one press away. */
+/** Buttons at the right edge that reopen closed panels. */
 function ClosedPanels() {
   const closed = useChoices((c) => c.closed).filter((name) => name !== 'inspector');
   if (closed.length === 0) return null;

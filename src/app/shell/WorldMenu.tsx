@@ -1,4 +1,4 @@
-// The name of the world at hand, and the way to others: begin it again, a ready world, one of one's own, a saved file.
+// Header menu that shows the current world's name and offers to restart it, change it or open another.
 import { ChevronDown, Dices, FolderClock, FolderOpen, Globe, NotebookPen, RotateCcw, SlidersHorizontal } from 'lucide-react';
 import { openConfig } from '../../ui/state/actions.ts';
 import { useChoices } from '../../ui/state/choices.ts';

@@ -1,4 +1,4 @@
-// What Help says of the signs and words of each protocol.
+// Legend and glossary text of the Help drawer, for each protocol.
 import type { ProtocolName } from '../../core/sim/config.ts';
 import type { MarkKind } from '../../core/view/mark-signs.ts';
 
@@ -10,7 +10,7 @@ interface HelpWords {
   readonly colours: string;
   readonly cells: Explained;
   readonly inFact: string;
-  /** Marks that mean something else in this protocol; null: it has no such mark. */
+  /** Protocol-specific descriptions of timeline markers. Null hides a marker that the protocol lacks. */
   readonly marks: Partial<Record<MarkKind, string | null>>;
   readonly words: Explained;
 }

@@ -1,4 +1,4 @@
-// What of a run is said, on frames made for it.
+// Tests screen reader announcements with synthetic frames.
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useSpeech } from '../../ui/state/speech.ts';
 import type { Frame } from '../../core/view/frame.ts';
@@ -42,7 +42,7 @@ beforeEach(() => {
   useSpeech.setState({ said: [] });
 });
 
-it('while stepping: each event, and nothing that its sentence has said', () => {
+it('while stepping, announces each event without repeating what its description says', () => {
   told({ frame: frame(11, 1, 3, 'n1 counts n2’s vote: x=3 is chosen in slot 3.') });
   vi.advanceTimersByTime(10_000);
   told({ frame: frame(12, 2, 3, 'n2 leads 2.n2: n2 and n3 promised it, a quorum.') });
@@ -50,13 +50,13 @@ it('while stepping: each event, and nothing that its sentence has said', () => {
   expect(said()).toEqual(['n1 counts n2’s vote: x=3 is chosen in slot 3.', 'n2 leads 2.n2: n2 and n3 promised it, a quorum.']);
 });
 
-it('after a longer step: who leads and what was chosen on the way, too', () => {
+it('after a jump, also announces the leader and the newly chosen slots', () => {
   told({ frame: frame(40, 2, 6) });
   vi.advanceTimersByTime(10_000);
   expect(said()).toEqual(['n2 leads ballot 2.n2. Slots 3 to 6 are chosen. Event 40.']);
 });
 
-it('while playing: a crash and the new leader are both said, and no event of every day', () => {
+it('while playing, announces a crash and the new leader but no routine events', () => {
   told({ playing: true });
   vi.advanceTimersByTime(3_000);
   told({ frame: frame(20, null, 2), run: run([[15, 'crash', 'n1 crashes']]) });
@@ -75,7 +75,7 @@ it('while playing: a crash and the new leader are both said, and no event of eve
   expect(said()).toEqual(['Playing.', 'Nobody leads. n1 crashes.', 'n2 leads ballot 2.n2. Slots 3 to 4 are chosen. Done: Restart n1.']);
 });
 
-it('a message chosen by a key, with its place among those under way', () => {
+it('announces a message selected by keyboard, with its position among in-flight messages', () => {
   hearSelection({ kind: 'flight', flight: 8 });
   vi.advanceTimersByTime(200);
   expect(said()).toEqual(['Selected: Accept 3 x=3 from n1 to n3. Message 1 of 2.']);

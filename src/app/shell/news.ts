@@ -1,5 +1,5 @@
-// What of the run is said to those who do not see it. Standing still, that is the event just executed. While playing, events pass too fast: then it is
-// who leads, which slots were chosen, and what was done or broke. Who leads is said whenever it is another than was said last.
+// Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
+// inputs and faults are. Leader changes are always announced.
 import { termsOf } from '../../core/sim/terms.ts';
 import { bookmarkAt } from '../../ui/state/bookmarks-on-way.ts';
 import type { Selection } from '../../ui/state/choices.ts';
@@ -15,12 +15,12 @@ import { sayNow } from '../../ui/panels/start/say-now.ts';
 
 export type Told = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
 
-/** Slots are chosen all the time: by itself that is said only so often. */
+/** Slots are chosen constantly, so announcements of them alone are throttled to this interval. */
 const BETWEEN_CHOICES_MILLIS = 8_000;
-/** Marks told one by one. */
+/** Maximum timeline markers announced individually. Earlier ones are only counted. */
 const MOST_TOLD = 3;
 
-/** What the listener knows: on which branch of which run, who leads, up to which slot all is chosen, and up to which event of the marks. */
+/** Already announced state: the run and branch, the leader, the highest chosen slot and the event of the last marker. */
 const known = { way: '', leader: '', chosen: 0, mark: -1 };
 const latest: { told: Told | null } = { told: null };
 
@@ -46,7 +46,7 @@ export function hearRun(now: Told, before: Told): void {
 const leaderOf = ({ leader }: Frame): string =>
   leader === null ? 'Nobody leads.' : `n${leader.node} leads ${ballotName(leader.ballot.text)}.`;
 
-/** The event’s own sentence may have said it. */
+/** Whether the current event's description already contains the text. */
 function isInSentence(words: string): boolean {
   const { frame, playing } = latest.told!;
   return !playing && frame!.sentence.includes(words);
@@ -77,7 +77,7 @@ function momentNow(): string {
   const sentence = sayNow(frame!, false);
   const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
   if (bookmark === undefined) return sentence;
-  // The goals of an assignment stand in its text as conditions; its sheet has them in words.
+  // Strip an assignment's raw goal conditions. The assignment sheet presents them in prose.
   return `Bookmark: ${bookmark.title}. ${bookmark.text.replace(/^(goal|by) .*$/gm, '').trim()} ${sentence}`;
 }
 
@@ -88,19 +88,19 @@ function marksNow(): string {
   return `${before > 0 ? `${before} other events, then: ` : ''}${marks.slice(-MOST_TOLD).map(sayMark).join(' ')}`;
 }
 
-/** Up to the moment shown: of a past that is played again, all marks are known. */
+/** Unannounced markers before the playhead. During a replay, the run also contains later markers. */
 const marksSince = ({ run, frame }: Told): readonly TimelineMark[] =>
   run?.marks.filter((m) => m.event > known.mark && m.event < frame!.event && isTold(m)) ?? [];
 
-/** A new leader has a sentence of its own. Of what is lost, only what a person dropped is worth one. */
+/** Elections are announced separately. Lost messages are announced only if the user dropped them. */
 const isTold = ({ kind, text }: TimelineMark): boolean => kind !== 'election' && (kind !== 'lost' || text.endsWith(' dropped'));
 
 const ACTS: readonly TimelineMark['kind'][] = ['input', 'cut', 'healed', 'restart', 'power-failure'];
 
-/** An act is named as a command: “Restart n1”. */
+/** User actions are labeled as commands, such as "Restart n1", so they get a "Done:" prefix. */
 const sayMark = ({ kind, text }: TimelineMark): string => `${ACTS.includes(kind) ? 'Done: ' : ''}${text.replace(/\.$/, '')}.`;
 
-/** What was selected by a key, while the focus is elsewhere. */
+/** Announces a selection made by keyboard while focus is elsewhere. */
 export function hearSelection(selection: Selection): void {
   say('selection', () => saySelection(selection, latest.told?.frame ?? null));
 }

@@ -1,10 +1,10 @@
-// Sizes of a group of panels: as they were left, remembered apart for each set of panels that is open.
+// Persists the sizes of a panel group, separately for each combination of open panels.
 import { useMemo } from 'react';
 import type { Layout, LayoutChangedMeta } from 'react-resizable-panels';
 import { useChoices } from '../../ui/state/choices.ts';
 
 export interface GroupLayout {
-  /** A group is made anew when other panels stand in it. */
+  /** React key that remounts the group when its set of panels changes. */
   readonly key: string;
   readonly defaultLayout: Layout | undefined;
   readonly onLayoutChanged: (layout: Layout, meta: LayoutChangedMeta) => void;

@@ -1,4 +1,3 @@
-// The checks of whichever protocol a world runs.
 import type { EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
@@ -8,19 +7,19 @@ import { isPaxos, type AnyWorld, type World } from '../sim/world.ts';
 import { Checks } from '../../protocols/paxos/checks/checks.ts';
 import { RaftChecks } from '../../protocols/raft/checks/checks.ts';
 
-/** One owner; `clone()` goes with the world's. */
+/** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
 export interface AnyChecks {
-  /** How often each check has been tried, by its id. */
+  /** Number of times that each check has run, by check ID. */
   readonly tried: Readonly<Record<string, number>>;
-  /** Sees one event just executed in `world`; returns the first check that fails. */
+  /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: AnyRecord, world: AnyWorld): Violation | null;
   allFound(event: EventNumber): readonly Violation[];
-  /** What is chosen in a slot, whoever knows it; with its ballot or its term. */
+  /** The entry chosen in a slot, with its ballot or term, even if no node knows it yet. */
   chosen(slot: Slot): { readonly entry: Entry; readonly event: EventNumber; readonly ballot?: Ballot; readonly term?: number } | undefined;
   lastChosen(): Slot;
   appliedBy(node: NodeId): Slot;
   clone(): AnyChecks;
 }
 
-/** Made before the world's first event. */
+/** Creates the checks for the world's protocol. Call before the world's first event. */
 export const makeChecks = (world: AnyWorld): AnyChecks => (isPaxos(world) ? new Checks(world) : new RaftChecks(world as World<Raft>));

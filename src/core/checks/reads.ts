@@ -1,6 +1,6 @@
-// What reads are told. I10, live: an answer is never older than what was answered before its request was sent, and shows a state that the log
-// had (the whole verdict on the clients' history is `linearizability/`, on demand). I11: while a lease read is confirmed, no other node has
-// completed a higher ballot since. It sees requests, answers, and what took effect; never a node's belief.
+// Checks reads using only requests, replies and applied commands. I10: a reply shows a state that the log produced, and is no older than
+// any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.) I11: no
+// read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import type { AppliedResult, Note } from '../../protocols/paxos/algorithm/effects.ts';
@@ -9,51 +9,51 @@ import type { Reply } from '../../protocols/paxos/algorithm/messages.ts';
 import type { WorldNote } from '../sim/events.ts';
 import { atEvent, finding, printCommand, printResult, type Finding, type Tried } from './wording.ts';
 
-/** A state that a key had from a slot on. A value. */
+/** The state of a key starting at a slot. Immutable. */
 interface KeyVersion {
   readonly slot: Slot;
   readonly version: number;
   readonly value: string | undefined;
 }
 
-/** States of a key that are kept: an answer older than these is not judged here. */
+/** Versions retained per key. Replies older than these are not checked. */
 const MAX_VERSIONS = 128;
 
-/** A request under way: what had been answered of its key when it was sent. A value. */
+/** An outstanding request, with the freshness that its reply must have. Immutable. */
 interface Asked {
   readonly sequence: number;
   readonly key: string;
-  /** The slot of the newest state of the key that any client had been told of. */
+  /** Slot of the key's newest state that any client had seen when the request was sent. */
   readonly since: Slot;
   readonly sinceEvent: EventNumber;
 }
 
-/** A read that was confirmed under a lease when that was over. A value. */
+/** A read that was confirmed under a lease that had already ended. Immutable. */
 interface Outlived {
   readonly node: NodeId;
   readonly sequence: number;
   readonly finding: Finding;
 }
 
-/** A ballot that a node has completed, and the first higher one that another node completed after it. A value. */
+/** A ballot in which a node was elected, and the first higher ballot in which another node was elected afterward. Immutable. */
 interface Led {
   readonly ballot: Ballot;
   readonly over: { readonly ballot: Ballot; readonly event: EventNumber } | null;
 }
 
-/** Ballots that are remembered of each node: no lease outlasts so many elections. */
+/** Ballots remembered per node. No lease outlasts this many elections. */
 const MAX_LED = 4;
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Reads {
   private versions = new Map<string, readonly KeyVersion[]>();
   private asked = new Map<SessionId, Asked>();
   private told = new Map<string, { readonly slot: Slot; readonly event: EventNumber }>();
   private outlived = new Map<SessionId, Outlived>();
-  /** By node, the newest last. */
+  /** Each node's elections, newest last. */
   private led = new Map<NodeId, readonly Led[]>();
 
-  /** A slot took effect for the first time anywhere. */
+  /** Records a slot's writes the first time that any node applies it. */
   onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedResult[]): void {
     commands.forEach(({ operation: o }, i) => {
       const r = results[i];
@@ -64,7 +64,7 @@ export class Reads {
     });
   }
 
-  /** What the keys were after a slot, by a checkpoint that a former run left. */
+  /** Seeds the key states from a checkpoint on the initial disks. */
   assumeState(slot: Slot, items: readonly (readonly [string, string | null, number])[]): void {
     for (const [key, value, version] of items) {
       const list = this.versions.get(key) ?? [];
@@ -80,7 +80,7 @@ export class Reads {
     } else if (n.kind === 'answered' && n.mode !== 'stale') this.tell(n.operation.key, n.result, event);
   }
 
-  /** I10: a reply that did not go through the log leaves. */
+  /** I10: checks the reply to a read that bypassed the log. */
   onReply(node: NodeId, m: Reply, event: EventNumber, tried: Tried): Finding | null {
     if (m.mode === 'log') return null;
     const asked = this.asked.get(m.session);
@@ -94,8 +94,8 @@ export class Reads {
   }
 
   /**
-   * A node leads: its ballot is complete, and leases in lower ones of others must be over. Not in those that are completed later: where other members
-   * govern by then, a leader’s ballot may be lower than one that the former members promised (M4).
+   * Records an election, which must end other nodes' leases in lower ballots. Later elections are not affected: after a membership change,
+   * a leader's ballot may be lower than a ballot that the former members promised (M4).
    */
   onLead(ballot: Ballot, event: EventNumber): void {
     for (const [node, all] of this.led)
@@ -107,7 +107,10 @@ export class Reads {
     this.led.set(ballot.node, [...(this.led.get(ballot.node) ?? []).slice(1 - MAX_LED), { ballot, over: null }]);
   }
 
-  /** I11: a read is confirmed under a lease, and answered: perhaps later, and never by a leader that first finds that others are the members now (Q3, M4). */
+  /**
+   * I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
+   * membership change never answers it (Q3, M4).
+   */
   onLeaseRead(node: NodeId, note: Extract<Note, { kind: 'read' }>, event: EventNumber, tried: Tried): Finding | null {
     if (note.stage === 'answered') {
       const o = this.outlived.get(note.session);
@@ -117,7 +120,7 @@ export class Reads {
     this.outlived.delete(note.session);
     if (note.by !== 'lease') return null;
     tried.I11!++;
-    // A node that leads again, in a higher ballot, knows what it had granted: only another one is too many.
+    // A node that is re-elected in a higher ballot remembers its grants, so only another leader is a violation.
     const other = this.led.get(note.ballot!.node)?.find((l) => sameBallot(l.ballot, note.ballot!))?.over ?? null;
     if (other === null) return null;
     const mine = printBallot(note.ballot!);
@@ -144,7 +147,7 @@ export class Reads {
     return copy;
   }
 
-  // A client has been told of this state of the key: whoever asks from now on must not be shown an older one.
+  // Records that a client has seen this state of the key. Later reads must not return an older state.
   private tell(key: string, result: OperationResult, event: EventNumber): void {
     const list = this.versions.get(key) ?? [];
     const state = result.version === 0 ? undefined : list.findLast((v) => v.version === result.version);
@@ -155,7 +158,7 @@ export class Reads {
 
 const isEnded = (l: Led, by: Ballot): boolean => l.over === null && compareBallots(l.ballot, by) < 0;
 
-/** The key's state after a slot: undefined, it was never written; 'forgotten', older than what is kept. */
+/** Returns the key's state after a slot: undefined if it was never written, or 'forgotten' if the slot predates the retained versions. */
 function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefined | 'forgotten' {
   const state = list.findLast((v) => v.slot <= slot);
   return state === undefined && list.length >= MAX_VERSIONS ? 'forgotten' : state;

@@ -1,4 +1,4 @@
-// Each check catches a deliberately broken world: for every switch, the invariants named here find it, each by itself.
+// For every rule switch, each listed invariant must detect the bug on its own.
 import { describe, expect, it } from 'vitest';
 import { SWITCH_NAMES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
@@ -15,13 +15,13 @@ describe('every switch is caught', () => {
       expect(runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
     });
 
-  it('no-drift-bound by I10: a client is told of a write, and then, under a lease that is over, of the state before', () => {
+  it('no-drift-bound by I10: a read under an expired lease returns the state before an acknowledged write', () => {
     const found = Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, ['no-drift-bound'])).filter((id) => id === 'I10');
     expect(found.length).toBeGreaterThan(0);
     expect(Array.from({ length: 40 }, (_, i) => staleLeaseRead(i + 1, []))).toEqual(Array.from({ length: 40 }, () => null));
   });
 
-  it('the first to speak says which nodes, and two facts in whole sentences', () => {
+  it('the first violation names its nodes and two facts in complete sentences', () => {
     for (const name of SWITCH_NAMES) {
       const seed = PAXOS_SEEDS[name].any[0];
       const v = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] }).violation!;
@@ -34,8 +34,8 @@ describe('every switch is caught', () => {
 });
 
 /**
- * A leader with a lease is cut off from the others, not from the client; another takes over and answers a write; the first is asked. Returns
- * whether I10 spoke, the others silent.
+ * Partitions a leader with a lease from its peers but not from the client. A new leader acknowledges a write, and then the old leader gets
+ * a read. Returns 'I10' if that invariant fired, and null otherwise.
  */
 function staleLeaseRead(seed: number, switches: readonly SwitchName[]): string | null {
   const config = {
@@ -48,7 +48,7 @@ function staleLeaseRead(seed: number, switches: readonly SwitchName[]): string |
     leaseMicros: 300_000,
     heartbeatMicros: 20_000,
     electionTimeoutMicros: 30_000,
-    checkQuorum: false, // it would step down before its lease is over
+    checkQuorum: false, // Otherwise the leader would step down before its lease expires.
   };
   const world = makeWorld({ config });
   const checks = new Checks(world);
@@ -62,7 +62,7 @@ function staleLeaseRead(seed: number, switches: readonly SwitchName[]): string |
   };
   const say = (input: Input): void => see(world.apply(input, world.now));
   const idle = (): boolean => world.sessions.every((s) => s.state === 'idle');
-  // The slowest clock leads: its lease seems longest to it.
+  // The node with the slowest clock leads, because its lease lasts longest in real time.
   const slowest = world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;
   say({ kind: 'campaign', node: slowest });
   until(() => world.nodes.some((n) => n.node.role === 'leader'));

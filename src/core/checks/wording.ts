@@ -1,11 +1,11 @@
-// What the checks say: the invariants' titles, and the short forms in which a violation names nodes, slots and commands.
-// Words for students: one sentence, then the two facts that disagree.
+// Invariant titles and formatting helpers for violations. A violation is written for students: one summary sentence, then the two
+// conflicting facts.
 import { nameOf, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { printSession, type OperationResult } from '../../protocols/common/entry.ts';
 import type { Violation } from '../sim/events.ts';
 
-/** I1–I13: what must hold at every event of every run. */
+/** Titles of the Multi-Paxos invariants I1–I13, which must hold after every event. */
 export const CHECK_TITLES: Readonly<Record<string, string>> = {
   I1: 'One entry per slot is ever chosen.',
   I2: 'A ballot proposes one entry per slot, and belongs to one life of one node.',
@@ -22,7 +22,7 @@ export const CHECK_TITLES: Readonly<Record<string, string>> = {
   I13: 'A quorum is counted over the members that govern the slot.',
 };
 
-/** What must hold at every event of a run of Raft. */
+/** Titles of the Raft invariants, which must hold after every event. */
 export const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
   R1: 'Election Safety: at most one leader in a term.',
   R2: 'Leader Append-Only: a leader never changes or removes an entry of its own log.',
@@ -34,12 +34,12 @@ export const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
 
 export type CheckId = keyof typeof CHECK_TITLES;
 
-/** How often each invariant was tried. Owned; copy with a spread. */
+/** Number of times that each invariant was checked. Mutable; copy with a spread. */
 export type Tried = Record<string, number>;
 
 export const noneTried = (): Tried => ({ I1: 0, I2: 0, I3: 0, I4: 0, I5: 0, I6: 0, I7: 0, I8: 0, I9: 0, I10: 0, I11: 0, I12: 0, I13: 0 });
 
-/** A violation in the making: the facade adds the event's number. */
+/** A violation without its event number, which `observe` adds. */
 export type Finding = Omit<Violation, 'event'>;
 
 export function finding(
@@ -53,20 +53,20 @@ export function finding(
   return { invariant, nodes: [...new Set(nodes)], slot, says, facts: [first, second] };
 }
 
-/** A ballot as one number that orders as ballots do: round × 128 + node. */
+/** Encodes a ballot as an order-preserving number: round × 128 + node. */
 export const codeOf = (b: Ballot): number => b.round * 128 + b.node;
 
-/** `3.n2` from its code. */
+/** Formats an encoded ballot, such as `3.n2`. */
 export const printCode = (code: number): string => (code === 0 ? 'none' : `${Math.floor(code / 128)}.n${code % 128}`);
 
-/** The nodes of a bit mask, in order. */
+/** Returns the node IDs in a bitmask, in ascending order. */
 export function nodesIn(mask: number): NodeId[] {
   const nodes: NodeId[] = [];
   for (let n = 1; n < 31; n++) if ((mask & (1 << n)) !== 0) nodes.push(n);
   return nodes;
 }
 
-/** `n1`, `n1 and n2`, `n1, n2 and n3`, or `nobody`. */
+/** Formats nodes as `n1, n2 and n3`, or `nobody` for an empty list. */
 export function printNodes(nodes: readonly NodeId[]): string {
   if (nodes.length === 0) return 'nobody';
   const names = nodes.map(nameOf);
@@ -74,12 +74,12 @@ export function printNodes(nodes: readonly NodeId[]): string {
   return names.length === 0 ? last : `${names.join(', ')} and ${last}`;
 }
 
-/** `c1#7`: the seventh command of a session. */
+/** Formats a command's identifier, such as `c1#7` for the seventh command of a session. */
 export const printCommand = (session: number, sequence: number): string => `${printSession(session)}#${sequence}`;
 
 export const atEvent = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
 
-/** `version 3`, `version 3, value 4`, `version 2, refused`. */
+/** Formats a result as `version 3`, `version 3, value 4` or `version 2, refused`. */
 export function printResult(r: OperationResult): string {
   const value = r.value === undefined ? '' : `, value ${r.value}`;
   const taken = r.ok === undefined ? '' : r.ok ? ', done' : ', refused';

@@ -1,25 +1,25 @@
-// What people have written about a run: its title, who made it, notes, and bookmarks: moments with a title, a text and perhaps a question. Nothing
-// of it changes what happens; everything of it is kept, saved and opened with the run. Values, and the bounds that they have everywhere.
+// User-written annotations of a run: title, author, notes and bookmarks. They are stored and exported with the run but never affect the
+// simulation.
 import type { EventNumber } from '../../base/units.ts';
 
-/** A moment that is worth showing: the one after `event` events of the branch. */
+/** Marks the point after `event` events of a branch. */
 export interface Bookmark {
-  /** The branch that the event is of; for a moment that several branches share, the eldest. */
+  /** Branch ID. If several branches share the point, the oldest of them. */
   readonly branch: number;
   readonly event: EventNumber;
-  /** In a lecture, the sentence that the class reads. */
+  /** Shown to the audience in a lecture. */
   readonly title: string;
-  /** In a lecture, the lecturer’s notes. */
+  /** Used as presenter notes in a lecture. */
   readonly text: string;
   readonly question?: BookmarkQuestion;
 }
 
-/** What is asked at the moment, before it is seen what happens. */
+/** A question asked at a bookmark, before the run continues. */
 export interface BookmarkQuestion {
   readonly ask: string;
-  /** None: the question is open. */
+  /** Answer choices. Empty for an open-ended question. */
   readonly answers: readonly BookmarkAnswer[];
-  /** The reason, which is told with the right answer; to an open question, the answer itself. */
+  /** Explanation shown with the correct answer. For an open-ended question, the answer itself. */
   readonly why: string;
 }
 
@@ -32,11 +32,11 @@ export interface About {
   readonly title: string;
   readonly author: string;
   readonly notes: string;
-  /** By branch and event; no two at one moment. */
+  /** Sorted by branch and event. At most one bookmark per point. */
   readonly bookmarks: readonly Bookmark[];
 }
 
-/** In characters, and for bookmarks how many. */
+/** Maximum lengths in characters. `bookmarks` and `answers` are maximum counts. */
 export const ABOUT_LIMITS = {
   title: 200,
   author: 200,
@@ -50,13 +50,12 @@ export const ABOUT_LIMITS = {
   why: 300,
 } as const;
 
-/** A run about which only its title is known. */
 export const onlyTitle = (title: string): About => ({ title, author: '', notes: '', bookmarks: [] });
 
-/** That part of whatever has it. */
+/** Copies only the annotation fields from a larger object. */
 export const aboutOf = ({ title, author, notes, bookmarks }: About): About => ({ title, author, notes, bookmarks });
 
-/** The bookmark alone, of whatever has more. */
+/** Copies only the bookmark fields from a larger object. */
 export const bookmarkOf = ({ branch, event, title, text, question }: Bookmark): Bookmark => ({
   branch,
   event,
@@ -65,17 +64,14 @@ export const bookmarkOf = ({ branch, event, title, text, question }: Bookmark): 
   ...(question === undefined ? {} : { question }),
 });
 
-/** The question in one line, with its answers; '' where there is none. */
+/** Formats a bookmark's question and answers as one line. Returns '' if there is no question. */
 export function questionLine({ question }: Bookmark): string {
   if (question === undefined) return '';
   const answers = question.answers.map((a) => `${a.text}${a.right ? ' (right)' : ''}`).join(' · ');
   return [question.ask, answers, question.why].filter(Boolean).join(' — ');
 }
 
-/**
- * Bookmarks whose moments are not there any more go into the notes, each as a paragraph, as far as there is room: what was written stays.
- * `left`: how many found none.
- */
+/** Appends orphaned bookmarks to the notes as paragraphs, so that their text is not lost. `left` counts those that did not fit. */
 export function intoNotes(about: About, homeless: readonly Bookmark[]): { readonly about: About; readonly left: number } {
   let { notes } = about;
   let left = 0;

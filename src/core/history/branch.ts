@@ -1,5 +1,3 @@
-// A branch of a run: where it leaves its parent, its own inputs, how far it has been executed, and its keyframes. Data with a few questions;
-// what is done with branches is the timeline's.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
 import type { Keyframe } from './keyframes.ts';
@@ -12,31 +10,31 @@ export interface DigestAt {
   readonly digest: number;
 }
 
-/** The engine came to a state that its rules exclude: the run cannot go on from here. */
+/** An engine assertion failure. The branch cannot continue past this event. */
 export interface Halt {
   readonly event: EventNumber;
   readonly says: string;
 }
 
-/** Mutable, owned by the timeline. */
+/** A branch of a run: fork point, inputs, tip and keyframes. Mutable and owned by the timeline. */
 export interface Branch {
   readonly id: number;
   name: string;
   readonly parent: Branch | null;
   readonly forkEvent: EventNumber;
   readonly forkAt: Micros;
-  /** All inputs from the run's beginning: the ancestors' below the fork, then its own. */
+  /** All inputs since the start of the run: those inherited from before the fork, then the branch's own. */
   readonly journal: JournalEntry[];
-  /** How many of them are the ancestors'. */
+  /** Number of `journal` entries inherited from ancestors. */
   readonly inherited: number;
   tipEvent: EventNumber;
   tipAt: Micros;
-  /** The moment at its tip, while the branch is not current; null: nobody has needed it since the run was opened. */
+  /** State at the tip while the branch is not current. Null if it has not been computed since the run was opened. */
   end: Moment | null;
   halt: Halt | null;
-  /** A check has failed on it. */
+  /** True if an invariant check has failed on this branch. */
   violated: boolean;
-  /** Rising. From the fork on; earlier ones are the parent's. */
+  /** Keyframes from the fork onward, in event order. Earlier keyframes belong to the parent. */
   keyframes: Keyframe[];
   digests: DigestAt[];
 }
@@ -67,13 +65,13 @@ export function makeBranch(
   };
 }
 
-/** Its own inputs, in order. */
+/** Returns the branch's inputs, excluding inherited ones. */
 export const ownJournal = (b: Branch): readonly JournalEntry[] => b.journal.slice(b.inherited);
 
-/** Whether inputs wait beyond its tip: a script that has not been played to its end. */
+/** True if the journal has scripted inputs at or after the tip that have not been applied yet. */
 export const hasScript = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
 
-/** The inputs of the last act that took effect on it; none where nothing was done. */
+/** Returns the inputs of the last applied action, or an empty list. One action can consist of several joined inputs. */
 export function lastActOn({ journal, tipEvent }: Branch): readonly JournalEntry[] {
   let end = journal.length;
   while (end > 0 && journal[end - 1]!.event >= tipEvent) end--;
@@ -82,10 +80,10 @@ export function lastActOn({ journal, tipEvent }: Branch): readonly JournalEntry[
   return journal.slice(from, end);
 }
 
-/** Nothing was done in it and nothing happened: it holds nothing that its parent does not. */
+/** True for a fork with no inputs or events of its own. */
 export const isEmpty = (b: Branch): boolean => b.parent !== null && b.journal.length === b.inherited && b.tipEvent === b.forkEvent;
 
-/** As it is stored and written to files. */
+/** Converts a branch to the form used in storage and files. */
 export const asRunBranch = (b: Branch): RunBranch => ({
   id: b.id,
   name: b.name,
@@ -94,20 +92,20 @@ export const asRunBranch = (b: Branch): RunBranch => ({
   tip: b.tipEvent,
 });
 
-/** One that halted is executed one event further when it is had again: so that it halts again. */
+/** Like `toRunBranch`, but extends a halted branch by one event so that replaying it halts again. */
 export const asWhole = (b: Branch): RunBranch => ({ ...asRunBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
 
-/** Digests are kept every so many events, thinned like keyframes. */
+/** Initial number of events between recorded digests. Digests are thinned like keyframes. */
 const DIGEST_EVERY = 1000;
 const MAX_DIGESTS = 4096;
-/** A trace file has one at least every 10,000 events. */
+/** The trace format requires a digest at least every 10,000 events. */
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
-/** Why the branch cannot go on. */
+/** Returns the error message for a halted branch. */
 export const haltSentence = (b: Branch): string =>
   `The engine stopped before event ${b.halt!.event}, on a state that its rules exclude: ${b.halt!.says}.`;
 
-/** Keeps the digest, where one is due. Call after every event at the tip. */
+/** Records the run digest if one is due. Call after every event at the tip. */
 export function noteDigest(branch: Branch, moment: Moment): void {
   if (moment.event % DIGEST_EVERY !== 0) return;
   const { digests } = branch;

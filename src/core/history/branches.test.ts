@@ -1,4 +1,3 @@
-// Acting in the past forks; going back, undoing, removing and having back lose nothing and change nothing.
 import { describe, expect, it } from 'vitest';
 import { actsFrom, doneAtFork, partingOf } from './parting.ts';
 import { graft } from './restore.ts';
@@ -6,7 +5,7 @@ import { drain } from './searching.ts';
 import { act, crash, make, run, straight, twiceForked } from './testing.ts';
 
 describe('branches', () => {
-  it('do not part at an input that differs only in key order', () => {
+  it('do not diverge at an input that differs only in key order', () => {
     const t = make();
     run(t, 50);
     act(t, { kind: 'crash', node: 1 });
@@ -16,7 +15,7 @@ describe('branches', () => {
     expect(partingOf(current, Object.create(current, { journal: { value: journal } }) as typeof current)).toBe(current.tipEvent);
   });
 
-  it('acting in the past forks, and the old future is there to go back to', () => {
+  it('an action in the past creates a fork and preserves the original branch', () => {
     const t = make();
     run(t, 2500);
     const old = t.live.world.digest();
@@ -38,7 +37,7 @@ describe('branches', () => {
     expect(t.shown.world.digest()).toBe(straight(t, 700));
   });
 
-  it('an act takes effect within the shown moment, at the time asked for', () => {
+  it('an action is applied at the requested time, but no later than the next event', () => {
     const t = make();
     run(t, 500);
     const { at } = t.shown;
@@ -48,7 +47,7 @@ describe('branches', () => {
     expect(t.forward()!.happening.kind).toBe('input');
   });
 
-  it('undo goes to the branch without the act; undoing a fork goes back to the branch that it left', () => {
+  it('undo switches to a branch without the action, and undoing a fork returns to its parent', () => {
     const t = make();
     run(t, 800);
     act(t, crash(1));
@@ -70,7 +69,7 @@ describe('branches', () => {
     expect([t.current.id, t.shown.event, t.atTip]).toEqual([1, 300, false]);
   });
 
-  it('what one press did by several inputs is undone as a whole, on its own branch and where it forked', () => {
+  it('an action with several inputs is undone as a unit, both at the tip and after a fork', () => {
     for (const past of [false, true]) {
       const t = make();
       run(t, 200);
@@ -90,7 +89,7 @@ describe('branches', () => {
     }
   });
 
-  it('undo after undo leaves no empty branches behind', () => {
+  it('repeated undo leaves no empty branches', () => {
     const t = make();
     for (const node of [1, 2, 3]) {
       run(t, 200);
@@ -106,7 +105,7 @@ describe('branches', () => {
     expect(t.current.parent?.id).toBe(1);
   });
 
-  it('a script takes effect as the run comes to it; acting before its end forks, and it is not undone', () => {
+  it('scripted inputs apply when reached and cannot be undone, and acting before them forks', () => {
     const script = [{ event: 600, at: 0, input: crash(1) }];
     const plain = make();
     run(plain, 600);
@@ -125,7 +124,7 @@ describe('branches', () => {
     expect(early.live.world.node(1).status).toBe('crashed');
   });
 
-  it('are renamed, kept apart by name, and removed with all that leave from them', () => {
+  it('are renamed to unique names, and deleted with their descendants', () => {
     const t = twiceForked();
     expect(t.rename(3, '  First run ').ok).toBe(true);
     expect(t.current.name).toBe('First run (2)');
@@ -136,7 +135,7 @@ describe('branches', () => {
     expect([t.branches.size, t.current.id, t.atTip, t.tipEvent]).toEqual([1, 1, true, 300]);
   });
 
-  it('that were removed are had back as they were, while what is shown stays', () => {
+  it('are restored after deletion without changing the displayed state', () => {
     const t = twiceForked();
     run(t, 60);
     t.putBookmark({ branch: 3, event: 180, title: 'Look', text: 'Two are down.' });
@@ -158,7 +157,7 @@ describe('branches', () => {
     });
   });
 
-  it('part where one has an input that the other has not, or ends', () => {
+  it('diverge at the first differing input or at the end of a branch', () => {
     const t = make();
     run(t, 300);
     t.seek(100);
@@ -173,7 +172,7 @@ describe('branches', () => {
     run(t, 50);
     const [first, second, third, fourth] = [1, 2, 3, 4].map((id) => t.branches.get(id)!);
     expect(partingOf(first!, second!)).toBe(100);
-    expect(partingOf(second!, third!)).toBe(third!.tipEvent); // the same act twice
+    expect(partingOf(second!, third!)).toBe(third!.tipEvent); // Both branches have the same action.
     expect(partingOf(fourth!, second!)).toBe(120);
     expect(actsFrom(fourth!, 101).map((e) => e.input)).toEqual([crash(2)]);
     expect(doneAtFork(second!)).toMatchObject({ entry: { input: crash(1) }, without: false });

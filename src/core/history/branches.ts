@@ -1,20 +1,19 @@
-// The branches of a run as a set: numbers, names, who leaves whom. Knows nothing of moments; the timeline moves between them.
 import { refuse, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
 import { makeBranch, type Branch } from './branch.ts';
 
-/** Branches that a run may have. */
+/** Maximum number of branches per run. */
 export const MAX_BRANCHES = 100;
 export const MAX_BRANCH_NAME = 80;
 
-/** Where a branch begins. */
+/** The event and time at which a branch starts. */
 export interface Fork {
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
-/** Owned by the timeline. */
+/** The branches of a run, with their IDs, names and parents. Owned by the timeline, which manages the simulation states. */
 export class Branches {
   private readonly byId = new Map<number, Branch>();
   private nextId = 1;
@@ -27,7 +26,7 @@ export class Branches {
     return this.byId.size;
   }
 
-  /** The number that the next branch will have. */
+  /** The ID that the next branch will get. */
   get next(): number {
     return this.nextId;
   }
@@ -40,7 +39,7 @@ export class Branches {
     return this.byId.values().next().value!;
   }
 
-  /** `as`: a branch that has its number and name already. */
+  /** Adds a branch. Pass `identity.id` to restore a branch with its original ID. */
   add(as: { readonly id?: number; readonly name: string }, parent: Branch | null, fork: Fork, own: readonly JournalEntry[] = []): Branch {
     const id = as.id ?? this.nextId;
     this.nextId = Math.max(this.nextId, id + 1);
@@ -58,7 +57,7 @@ export class Branches {
     this.byId.delete(branch.id);
   }
 
-  /** Whether so many more may be made. */
+  /** Returns an error if adding `more` branches would exceed the limit. */
   room(more = 1): Result<null> {
     return this.size + more <= MAX_BRANCHES ? ok(null) : refuse(`The run has ${MAX_BRANCHES} branches; remove one first.`);
   }
@@ -72,21 +71,21 @@ export class Branches {
     return ok(null);
   }
 
-  /** The branch, if it may be removed with all that leave from it. */
+  /** Returns the branch if it can be deleted with its descendants, otherwise an error. */
   prunable(id: number): Result<Branch> {
     const branch = this.byId.get(id);
     if (branch === undefined) return refuse(`There is no branch ${id}.`);
     return branch.parent === null ? refuse(`“${branch.name}” is the first branch: all others leave from it, so it stays.`) : ok(branch);
   }
 
-  /** The branch and all that leave from it, directly or not: parents first. */
+  /** Returns the branch and all its descendants, parents first. */
   within(branch: Branch): Branch[] {
     const found = [branch];
     for (const b of found) for (const c of this.byId.values()) if (c.parent === b) found.push(c);
     return found;
   }
 
-  /** The name, with a number where another branch has it. */
+  /** Makes a name unique by appending a number if needed. */
   unused(name: string, except?: Branch): string {
     const taken = new Set<string>();
     for (const b of this.byId.values()) if (b !== except) taken.add(b.name);
@@ -97,7 +96,7 @@ export class Branches {
   }
 }
 
-/** The branch that a fork of `from` at `event` leaves: an ancestor, where the event is not `from`'s own. */
+/** Returns the parent for a fork of `from` at `event`: `from` itself, or the ancestor that owns the event. */
 export function leaves(from: Branch, event: EventNumber): Branch {
   let b = from;
   while (b.parent !== null && event <= b.forkEvent) b = b.parent;

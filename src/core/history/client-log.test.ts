@@ -1,4 +1,3 @@
-// What the clients saw, judged for any moment of any branch.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
@@ -20,8 +19,8 @@ function lived(header: RunHeader, events: number): Timeline {
 
 const judged = (t: Timeline) => drain(judgeClients(t));
 
-describe('what the clients saw', () => {
-  it('is linearizable where no rule is off, I10, and counted: answered, unknown, keys', () => {
+describe('client history check', () => {
+  it('finds the history linearizable (I10) with all rules enabled, and counts operations and keys', () => {
     const t = lived({ config }, 3000);
     const verdict = judged(t);
     const { acknowledged } = t.live.counters;
@@ -30,7 +29,7 @@ describe('what the clients saw', () => {
     expect(verdict.unknown).toBeLessThanOrEqual(4);
   });
 
-  it('is, for a moment in the past and on a branch from there, what was seen up to there', () => {
+  it('covers only the history up to the displayed point, also on a fork', () => {
     const t = lived({ config }, 2000);
     const first = t.current.id;
     const whole = judged(t);
@@ -45,7 +44,7 @@ describe('what the clients saw', () => {
     expect(judged(t)).toEqual(whole);
   });
 
-  it('begins in the middle of a long run, and says what came before', { tags: ['soak'] }, () => {
+  it('checks only the end of a long run and reports how many operations were skipped', { tags: ['soak'] }, () => {
     const t = lived({ config: { ...config, thinkMicros: 0 } }, 420_000);
     const { acknowledged } = t.live.counters;
     expect(acknowledged).toBeGreaterThan(MAX_OPERATIONS);
@@ -56,17 +55,17 @@ describe('what the clients saw', () => {
     expect(verdict.operations).toBeLessThan(MAX_OPERATIONS);
   });
 
-  it('leaves stale answers out (Q5), and says how many', () => {
+  it('excludes stale reads (Q5) and counts them', () => {
     const verdict = judged(lived({ config: { ...config, readMode: 'stale' } }, 2000));
     expect(verdict.window).toBeNull();
     expect(verdict.stale).toBeGreaterThan(10);
   });
 
-  it('names the smallest part that no order explains, where reads ask nobody (Q2 off)', () => {
+  it('reports the smallest non-linearizable window when reads skip the quorum (Q2 disabled)', () => {
     for (let seed = PAXOS_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
       const found = runSeed(seed, { ...SEARCH_DEFAULTS, switches: ['read-without-quorum'], only: ['I10'] });
       if (found.violation?.invariant !== 'I10') continue;
-      // The live check speaks when the answer leaves: the client hears it a little later.
+      // The live check fires when the reply is sent. The client receives it slightly later.
       const history = new ClientHistory();
       const world = makeWorld(found.header);
       const due = new Map(found.journal.map((e) => [e.event, e]));
@@ -76,7 +75,7 @@ describe('what the clients saw', () => {
         if (record !== null) history.observe(record);
       }
       const { window } = judge(history, found.header);
-      if (window === null) continue; // it was lost on the way
+      if (window === null) continue; // The reply was lost.
       expect(window!.operations.length).toBeLessThan(6);
       expect(window!.says).toMatch(/is not linearizable: no order of/);
       return;

@@ -1,5 +1,4 @@
-// Whether what the clients of a run saw is linearizable (I10), judged when somebody asks, for any moment: the run is executed once more, and what
-// its clients sent and heard is noted.
+// On-demand linearizability check (I10) for any point in a run. It replays the run to collect the client history.
 import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
 import { checkOperations, type HistoryVerdict } from '../checks/linearizability/check.ts';
@@ -8,15 +7,15 @@ import { ClientHistory, MAX_OPERATIONS, type ClientOperation } from '../checks/l
 import { replay } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 
-/** The verdict, and what it does not speak of. */
+/** A linearizability result, with counts of the operations that were not checked. */
 export interface JudgedHistory extends HistoryVerdict {
-  /** Answered in mode stale: they promise a prefix, not the present (Q5). */
+  /** Number of stale-mode reads. They guarantee only a prefix of the log (Q5). */
   readonly stale: number;
-  /** Operations of long ago that are not kept any more. */
+  /** Number of old operations dropped from the history. */
   readonly forgotten: number;
 }
 
-/** Judges what the clients had seen at the shown moment, by executing the run again; of a long one, its last part. In pieces. */
+/** Checks the client history up to the displayed point by replaying the run, or only its last part if it is long. Yields between chunks. */
 export function* judgeClients(t: Timeline): Generator<void, JudgedHistory> {
   const { event, counters } = t.shown;
   const start = t.latestWith((m) =>
@@ -27,10 +26,10 @@ export function* judgeClients(t: Timeline): Generator<void, JudgedHistory> {
   return judge(history, t.header);
 }
 
-/** Of a history that is too long to be judged whole. */
+/** Minimum number of operations to check when the full history is too long. */
 const LEAST_KEPT = MAX_OPERATIONS >> 1;
 
-/** The verdict on a history, the disks that its run began with taken into account. */
+/** Checks a client history for linearizability, taking the run's initial disks into account. */
 export function judge(history: ClientHistory, header: RunHeader): JudgedHistory {
   const operations = history.operations();
   const before = header.disks ?? [];
@@ -42,10 +41,10 @@ export function judge(history: ClientHistory, header: RunHeader): JudgedHistory 
   return { ...verdict, operations: operations.length, unknown: open, stale, forgotten };
 }
 
-/** The event before the first. */
+/** Pseudo event number for operations invoked before the run started. */
 const BEFORE = -1;
 
-// A run that begins from disks may find votes there for commands whose outcome nobody knew: they may take effect in it yet.
+// Returns commands on the initial disks that are not known to be chosen. They may still take effect in this run.
 function leftOver(disks: readonly (readonly DiskRow[])[]): ClientOperation[] {
   let chosenUpTo = 0;
   for (const { record } of disks.flat()) if ('commitIndex' in record) chosenUpTo = Math.max(chosenUpTo, record.commitIndex);

@@ -1,23 +1,26 @@
-// Keyframes: copies of moments along every branch, from which any other moment is had by re-execution. Their number is bounded: when there
-// are too many, every other one goes and the distance doubles. So a seek costs at most one distance of events, and memory stays within
-// bounds however long the run is (a keyframe shares with its neighbours all that did not change between them).
+// Keyframes are periodic copies of the simulation state, from which any other state is reached by replay. When there are too many, every
+// second keyframe is dropped and the interval doubles. A seek therefore replays at most one interval, and memory stays bounded. Keyframes
+// share unchanged data with their neighbors.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 
-/** Measured: a million events with this many keyframes take about 140 MB; a distance then costs 1.6 µs an event. */
+/** A million events with this many keyframes take about 140 MB. Replay costs about 1.6 µs per event. */
 const MAX_KEYFRAMES = 1000;
-/** Measured: at 256 the copies cost half of what the events do; at 1024 a third of that, and a seek still under 2 ms. */
+/**
+ * Initial keyframe interval, in events. At 256, copying costs half as much as executing the events. At 1024 it costs a third of that, and a
+ * seek takes under 2 ms.
+ */
 const FIRST_DISTANCE = 1024;
 
-/** Events between two moments that are worth keeping for another day: executed again in a fraction of a second. */
+/** Number of events between persisted keyframes. Replaying this many takes a fraction of a second. */
 export const KEEP_EVERY = 65_536;
 
-/** A moment of a branch that is at hand. */
+/** A saved simulation state of a branch, used as a starting point for replay. */
 export interface Keyframe {
   readonly event: EventNumber;
   readonly at: Micros;
-  /** Not the caller's: clone it. */
+  /** Returns the shared state. Clone it before stepping. */
   readonly moment: () => Moment;
 }
 
@@ -26,7 +29,7 @@ function keyframeOf(moment: Moment): Keyframe {
   return { event: kept.event, at: kept.at, moment: () => kept };
 }
 
-/** Owned by the timeline. */
+/** Maintains the keyframes of all branches. Owned by the timeline. */
 export class Keyframes {
   private distance = FIRST_DISTANCE;
   private total = 0;
@@ -36,19 +39,19 @@ export class Keyframes {
     this.max = max;
   }
 
-  /** How many events lie between two keyframes. */
+  /** The current number of events between keyframes. */
   get every(): number {
     return this.distance;
   }
 
-  /** Keeps a copy of the moment, where one is due. Call after every event at a branch's tip. */
+  /** Adds a keyframe if one is due. Call after every event at a branch's tip. */
   note(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     if (moment.event % this.distance !== 0) return;
     branch.keyframes.push(keyframeOf(moment));
     if (++this.total > this.max) this.thin(branches);
   }
 
-  /** The same where the branch has been already: after a run was opened, its keyframes are far apart. */
+  /** Inserts a missing keyframe during replay. A freshly opened run has only sparse keyframes. */
   fill(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     const { event } = moment;
     const { keyframes } = branch;
@@ -58,7 +61,7 @@ export class Keyframes {
     if (++this.total > this.max) this.thin(branches);
   }
 
-  /** Keyframes that were kept elsewhere, all at or after the fork. */
+  /** Adds persisted keyframes, which must be at or after the branch's fork. */
   recall(branch: Branch, known: readonly Keyframe[]): void {
     const there = new Set(branch.keyframes.map((k) => k.event));
     const missing = known.filter((k) => !there.has(k.event));
@@ -66,13 +69,13 @@ export class Keyframes {
     branch.keyframes = [...branch.keyframes, ...missing].sort((a, b) => a.event - b.event);
   }
 
-  /** A branch begins here: its first moment is kept. */
+  /** Adds the first keyframe of a new branch. */
   begin(branch: Branch, moment: Moment): void {
     branch.keyframes.push(keyframeOf(moment));
     this.total++;
   }
 
-  /** A branch is gone. */
+  /** Drops the keyframes of a deleted branch. */
   forget(branch: Branch): void {
     this.total -= branch.keyframes.length;
     branch.keyframes = [];
@@ -84,7 +87,7 @@ export class Keyframes {
       const found = b.keyframes[lastAtOrBefore(b.keyframes, upTo)];
       if (found !== undefined) return found;
       upTo = Math.min(upTo, b.forkEvent);
-      b = b.parent!; // the first branch has a keyframe at event 0
+      b = b.parent!; // The root branch always has a keyframe at event 0.
     }
   }
 
@@ -108,7 +111,7 @@ export class Keyframes {
   }
 }
 
-/** The place of the last one; -1: there is none. */
+/** Returns the index of the last keyframe at or before `event`, or -1. */
 function lastAtOrBefore(keyframes: readonly Keyframe[], event: EventNumber): number {
   let low = 0;
   let high = keyframes.length;

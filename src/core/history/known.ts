@@ -1,11 +1,10 @@
-// What was kept of a branch while it was executed, so that a run is taken up at its last known moment instead of being executed from its beginning.
-// The timeline takes it up, a store keeps it.
+// Persisted branch state, which lets a run resume from its last saved keyframe instead of replaying from the start.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Branch, DigestAt, Halt } from './branch.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Timeline } from './timeline.ts';
 
-/** What is known of a branch when it has come to an event, beside the moment itself. */
+/** Branch metadata saved with a persisted keyframe. */
 export interface BranchFacts {
   readonly event: EventNumber;
   readonly at: Micros;
@@ -13,13 +12,13 @@ export interface BranchFacts {
   readonly halt: Halt | null;
   readonly violated: boolean;
   readonly digests: readonly DigestAt[];
-  /** When the moments of its bookmarks were. */
+  /** Event number and virtual time of each bookmark. */
   readonly bookmarks: readonly (readonly [EventNumber, Micros])[];
-  /** What the observer had seen of it. */
+  /** Opaque state of the timeline observer for this branch. */
   readonly seen: unknown;
 }
 
-/** Of a branch as it is now. `seen`: its observer's own. */
+/** Captures the current metadata of a branch. `seen` is the observer's state. */
 export function factsOf(t: Timeline, branch: Branch, seen: unknown): BranchFacts {
   const { tipEvent: event, tipAt: at, forkAt, halt, violated, digests, id } = branch;
   const bookmarks = t.writing.bookmarks().flatMap((b) => (b.branch === id ? [[b.event, b.at] as const] : []));
@@ -28,9 +27,9 @@ export function factsOf(t: Timeline, branch: Branch, seen: unknown): BranchFacts
 
 export interface KnownBranch {
   readonly facts: BranchFacts;
-  /** The moment of which the facts speak. */
+  /** The state at `facts.event`. */
   readonly keyframe: Keyframe;
 }
 
-/** By the number of a branch. */
+/** Saved state by branch ID. */
 export type KnownRun = ReadonlyMap<number, KnownBranch>;

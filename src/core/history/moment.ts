@@ -1,5 +1,3 @@
-// A run at one moment: the world, its checks, what has been counted, and the place in the journal. Steps through the journal: an entry whose
-// turn it is takes effect, otherwise the world's next event happens. Knows no branches, keeps no history.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
 import type { Violation, AnyRecord } from '../sim/events.ts';
@@ -8,18 +6,21 @@ import { readerOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { cloneCounters, count, makeCounters, type Counters } from '../metrics/counters.ts';
 
-/** One owner; `clone()` gives an independent copy that shares what does not change. */
+/**
+ * The simulation state after one event: the world, invariant checks, counters and journal position. Mutable; `clone()` returns an
+ * independent copy that shares immutable data.
+ */
 export class Moment {
   readonly world: AnyWorld;
   readonly checks: AnyChecks;
   readonly counters: Counters;
   /** The event just executed; null before the first. */
   record: AnyRecord | null = null;
-  /** What the checks found first, from the event on at which it shows. */
+  /** The first invariant violation up to this point, if any. */
   violation: Violation | null = null;
-  /** Somebody has read that, and the run goes on all the same. */
+  /** True if the user chose to continue past the violation. */
   wentOn = false;
-  /** How many entries of the journal have taken effect. */
+  /** Number of journal entries applied. */
   private taken = 0;
 
   private constructor(world: AnyWorld, checks: AnyChecks, counters: Counters) {
@@ -28,7 +29,7 @@ export class Moment {
     this.counters = counters;
   }
 
-  /** Before the first event. */
+  /** Returns the state before the first event. */
   static first(header: RunHeader): Moment {
     const world = makeAnyWorld(header);
     return new Moment(world, makeChecks(world), makeCounters());
@@ -49,19 +50,20 @@ export class Moment {
     return journal[this.taken]?.event === this.world.events;
   }
 
-  /** Whether the violation stops the run here: nobody has gone on past it, and the journal does not say so next. */
+  /** True if a violation blocks the run here: it has not been dismissed, and the next input is not `go-on`. */
   stops(journal: readonly JournalEntry[]): boolean {
     return this.violation !== null && !this.wentOn && !(this.actsNext(journal) && journal[this.taken]!.input.kind === 'go-on');
   }
 
-  /** When the next event happens: an entry of the journal, or the world's own; null where neither is there. */
+  /** Returns the time of the next journal entry or scheduled event, or null if there is neither. */
   nextAt(journal: readonly JournalEntry[]): Micros | null {
     return this.actsNext(journal) ? journal[this.taken]!.at : this.world.nextAt();
   }
 
   /**
-   * Executes the next event; null where nothing is scheduled. `journal`: the branch's, from the run's beginning.
-   * @throws AssertionFailure, or whatever a bug of the engine throws; the moment is of no use then.
+   * Executes the next journal entry if it is due, otherwise the next scheduled event. Returns null if there is none. `journal` is the
+   * branch's full journal.
+   * @throws AssertionFailure or another error on an engine bug. The instance is then unusable.
    */
   step(journal: readonly JournalEntry[]): AnyRecord | null {
     const { world } = this;
@@ -75,7 +77,7 @@ export class Moment {
     if (record === null) return null;
     this.record = record;
     count(this.counters, readerOf(world).common(record));
-    // The checks go on looking past a violation: what is chosen in fact is theirs to say.
+    // The checks keep running after a violation, because they track which entries are actually chosen.
     const found = this.checks.observe(record, world);
     this.violation ??= found;
     return record;

@@ -1,26 +1,24 @@
-// A timeline made again from a run: every branch is executed from its fork to its tip. In pieces, so that the worker can say how far it is
-// and go on answering. The inputs beyond a tip stay in the journal: they take effect when the run comes to them.
+// Rebuilds a timeline from run data by executing each branch from its fork to its tip. Work is chunked so that the worker can report
+// progress and stay responsive. Inputs beyond a tip stay in the journal and apply when reached.
 import { refuse, ok, type Result } from '../../base/result.ts';
 import type { KnownRun } from './known.ts';
 import type { Pruned, Run, RunBranch } from './run.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 
-/** Events executed, and to be executed in all. */
+/** Number of events replayed so far, out of `total`. */
 export interface RestoreProgress {
   readonly done: number;
   readonly total: number;
 }
 
-/** Events between two yields. */
 const PIECE = 1000;
 
-/** Nothing is known: everything is executed. */
 const NOTHING: KnownRun = new Map();
 
 /**
- * Executes the run as far as its branches' tips say, each from the last moment that is `known`. A branch whose execution stops earlier (a
- * violation, a halt) is left there, and so are those that would leave it later. `enough`: asked after each event, whether the branch at hand is
- * to be left there. Refused where the branches do not hang together.
+ * Executes each branch to its tip, starting from its `saved` state if there is one. A branch that stops early (violation or halt) stays
+ * there, and children that fork later are skipped. `shouldStop` is polled after each event to end the current branch early. Fails if the
+ * branches do not form a tree.
  */
 export function* restore(
   run: Run,
@@ -53,7 +51,7 @@ export function* restore(
   return ok(t);
 }
 
-// Bookmarks whose moments were not executed on the way have their times; those that have no moment go into the notes.
+// Resolves the times of bookmarks that the replay skipped. Bookmarks with no matching event move to the notes.
 function placeBookmarks(t: Timeline): void {
   for (const { branch: id, event } of t.writing.unplaced()) {
     const branch = t.branches.get(id);
@@ -63,8 +61,8 @@ function placeBookmarks(t: Timeline): void {
 }
 
 /**
- * Branches that were removed are executed again where they were; what is shown stays so. Refused where the branch that they left is gone,
- * or others have taken their room.
+ * Restores deleted branches by replaying them, without changing the displayed state. Fails if their parent is gone or the branch limit is
+ * reached.
  */
 export function* graft(t: Timeline, { branches, journal, bookmarks }: Pruned): Generator<RestoreProgress, Result<null>> {
   const [first] = branches;
@@ -99,7 +97,7 @@ function* execute(t: Timeline, tip: number, from: RestoreProgress, enough: () =>
   return ok(done);
 }
 
-// A journal from outside may say what cannot be: that is no bug of the engine's.
+// Validates the time of the next input. An imported journal may be invalid, which must not be reported as an engine bug.
 function timeMisfit({ live, current }: Timeline): string | null {
   if (!live.actsNext(current.journal)) return null;
   const at = live.nextAt(current.journal)!;
@@ -108,7 +106,7 @@ function timeMisfit({ live, current }: Timeline): string | null {
   return `Event ${live.event} of “${current.name}” is an input at time ${at}; expected one from ${live.at} to ${latest}.`;
 }
 
-// Parents first; one branch without a parent, and only one.
+// Sorts branches with parents first. Requires exactly one root.
 function inOrder(branches: readonly RunBranch[]): Result<readonly RunBranch[]> {
   const root = branches.find((b) => b.parent === null);
   if (root === undefined) return refuse('The run has no first branch; expected one without a parent.');

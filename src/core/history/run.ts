@@ -1,5 +1,5 @@
-// A run as data: what it started from, everything that was done in it, its branches, and what was written about it. With the engine's version that is all of it:
-// every state follows by re-execution. Shared by timeline, trace files and storage. Values.
+// A run as immutable data: header, inputs, branches and annotations. Given the engine version, every state follows by replay. Shared by the
+// timeline, trace files and storage.
 import type { EventNumber } from '../../base/units.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { About } from './about.ts';
@@ -7,26 +7,26 @@ import type { PlacedBookmark } from './writing.ts';
 
 export const FIRST_BRANCH_NAME = 'First run';
 
-/** A branch of a run: the journal of its ancestors below `forkEvent`, then its own. */
+/** A stored branch. Its full journal is its ancestors' inputs before `forkEvent`, followed by its own. */
 export interface RunBranch {
   readonly id: number;
   readonly name: string;
   /** Null for the first branch. */
   readonly parent: number | null;
   readonly forkEvent: EventNumber;
-  /** How far the branch has been executed: its number of events. */
+  /** Number of events executed on the branch. */
   readonly tip: EventNumber;
 }
 
-/** Branches that were removed, parents first, so that they can be had back. */
+/** Deleted branches, parents first, with the data needed to restore them. */
 export interface Pruned {
   readonly branches: readonly RunBranch[];
-  /** Per branch id, its own entries in order. */
+  /** Each branch's own journal entries in order, by branch ID. */
   readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
   readonly bookmarks: readonly PlacedBookmark[];
 }
 
-/** All inputs of a branch from the run's beginning: its ancestors' below the forks, then its own. */
+/** Returns all inputs of a branch, including those inherited from its ancestors. */
 export function journalOf(run: Pick<Run, 'branches' | 'journal'>, id: number): readonly JournalEntry[] {
   const branch = run.branches.find((b) => b.id === id)!;
   const own = run.journal.get(id) ?? [];
@@ -36,8 +36,8 @@ export function journalOf(run: Pick<Run, 'branches' | 'journal'>, id: number): r
 export interface Run extends About {
   readonly header: RunHeader;
   readonly branches: readonly RunBranch[];
-  /** Per branch id, its own entries in order. */
+  /** Each branch's own journal entries in order, by branch ID. */
   readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
-  /** The branch that is current. */
+  /** ID of the current branch. */
   readonly current: number;
 }

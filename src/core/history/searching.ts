@@ -1,5 +1,5 @@
-// Looking through a run by re-execution: a stretch of events again, the last event before a moment that fits. In pieces, as generators that
-// yield between them, so that whoever drives one may do something else meanwhile; nothing of the timeline changes.
+// Searches a run by replaying it. The generators yield between chunks so that the caller can do other work. They do not modify the
+// timeline.
 import type { EventNumber } from '../../base/units.ts';
 import type { AnyRecord } from '../sim/events.ts';
 import type { Branch } from './branch.ts';
@@ -7,10 +7,9 @@ import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 import type { Wanted } from './units.ts';
 
-/** Events between two yields. */
 const PIECE = 1000;
 
-/** Visits events `from` … `from + count − 1` of the current branch, in order. `visit` sees the moment just after each. */
+/** Replays `count` events of the current branch, starting at `from`. `visit` receives each record and the state after it. */
 export function* replay(
   t: Timeline,
   from: EventNumber,
@@ -36,14 +35,14 @@ function* runOn(
   }
 }
 
-/** Events `from` … of the current branch, at most `count`. */
+/** Returns up to `count` event records of the current branch, starting at `from`. */
 export function records(t: Timeline, from: EventNumber, count: number): AnyRecord[] {
   const found: AnyRecord[] = [];
   drain(replay(t, from, count, (record) => found.push(record)));
   return found;
 }
 
-/** The number of the last event before `before` that is wanted; null where there is none. Not before `downTo`. */
+/** Returns the number of the last matching event in `[downTo, before)`, or null. */
 export function* findBack(t: Timeline, before: EventNumber, wanted: Wanted, downTo: EventNumber = 0): Generator<void, EventNumber | null> {
   let end = Math.min(before, t.tipEvent);
   while (end > downTo) {
@@ -59,15 +58,15 @@ export function* findBack(t: Timeline, before: EventNumber, wanted: Wanted, down
   return null;
 }
 
-/** Where a step back leads: just after the last wanted event before the present one; the beginning, where there is none. */
+/** Returns the target of a backward step: just after the previous matching event, or 0 if there is none. */
 export function* stepBack(t: Timeline, wanted: Wanted): Generator<void, EventNumber> {
   const found = yield* findBack(t, t.shown.event - 1, wanted);
   return found === null ? 0 : found + 1;
 }
 
 /**
- * Where a step forward leads: just after the next wanted event, looked for on a copy that goes on as the run itself will; where the run stops
- * before, to there. Null: not within `bound` events.
+ * Returns the target of a forward step: just after the next matching event, or where the run stops. Searches on a clone. Returns null if
+ * nothing matches within `bound` events.
  */
 export function* stepForward(t: Timeline, wanted: Wanted, bound: number): Generator<void, EventNumber | null> {
   const ahead = t.shown.clone();
@@ -80,12 +79,12 @@ export function* stepForward(t: Timeline, wanted: Wanted, bound: number): Genera
       if (ahead.event % PIECE === 0) yield;
     }
   } catch {
-    return ahead.event + 1; // a bug of the engine: the run halts there, and says so
+    return ahead.event + 1; // Engine bug. Stepping there halts the run and reports the error.
   }
   return ahead.stops(journal) ? ahead.event : null;
 }
 
-/** Drives a generator to its end at once. */
+/** Runs a generator to completion and returns its result. */
 export function drain<T>(work: Generator<unknown, T>): T {
   for (;;) {
     const { done, value } = work.next();

@@ -1,5 +1,5 @@
-// A moment as text, and back: what a store keeps, so that a long run need not be executed again from its beginning. It is read only by the code that
-// wrote it: whoever changes how a moment looks in memory raises the version (snapshot.test.ts notices), and older texts are passed over.
+// Serializes a `Moment` for storage, so that a long run need not be replayed from the start. Any change to the in-memory layout requires a
+// new version (`snapshot.test.ts` detects this). Snapshots of other versions are ignored.
 import { Chunked } from '../../base/chunked.ts';
 import { readGraph, writeGraph, type Classes } from '../../base/graph-text.ts';
 import { Heap } from '../../base/heap.ts';
@@ -24,12 +24,12 @@ import { RaftRules } from '../../protocols/raft/simulation/raft.ts';
 import { World } from '../sim/world.ts';
 import { Moment } from './moment.ts';
 
-/** How moments look in memory, apart from the settings. */
+/** Version of the in-memory layout of `Moment`, excluding the settings. */
 export const SNAPSHOT_VERSION = 3;
-/** Settings are only ever added, so their number says which a moment has. */
+/** Layout version plus the number of settings. Settings are append-only, so the count identifies the set. */
 export const SNAPSHOT_STAMP = `${SNAPSHOT_VERSION}.${FIELD_NAMES.length}`;
 
-// What has a class in a moment. `Moment` makes itself, so that its constructor is nobody else’s.
+// The classes reachable from a `Moment`. The cast is needed because its constructor is private.
 const CLASSES: Classes = {
   Agenda,
   Answers,
@@ -56,5 +56,5 @@ const CLASSES: Classes = {
 
 export const writeMoment = (moment: Moment): string => writeGraph(moment, CLASSES);
 
-/** The caller’s own. */
+/** Returns a `Moment` that the caller may mutate. */
 export const readMoment = (text: string): Moment => (readGraph(text, CLASSES) as Moment).clone();

@@ -1,26 +1,25 @@
-// For the tests of this folder: a timeline that runs, acts, and is held against straight execution.
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import type { Input, JournalEntry } from '../sim/inputs.ts';
 import { makeWorld } from '../sim/world.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 
-/** A run of the usual cluster; its acts are named by their kind. */
+/** Creates a timeline with the default cluster. Branches are named after the input kind. */
 export const make = (change: Partial<Config> = {}, options: TimelineOptions = {}, script: readonly JournalEntry[] = []): Timeline =>
   new Timeline({ config: { ...DEFAULT_CONFIG, ...change } }, script, { nameAct: (i) => i.kind, ...options });
 
-/** So many events on. */
+/** Advances by `events` events. Throws if the run ends first. */
 export function run(t: Timeline, events: number): void {
   for (let i = 0; i < events; i++) if (t.forward() === null) throw new Error(`the run ends at event ${t.shown.event}`);
 }
 
-/** An act of the person at the moment shown, and the event that it is. */
+/** Journals a user input at the displayed point and executes it. */
 export function act(t: Timeline, input: Input, at = t.shown.at): void {
   const done = t.act(input, at);
   if (!done.ok) throw new Error(done.error);
   t.forward();
 }
 
-/** The digest after `event` events, by nothing but a world and the journal. */
+/** Reference digest after `event` events, computed from a fresh world without keyframes. */
 export function straight(t: Timeline, event: number): number {
   const w = makeWorld(t.header);
   let next = 0;
@@ -36,7 +35,7 @@ export function straight(t: Timeline, event: number): number {
 
 export const crash = (node: number): Input => ({ kind: 'crash', node });
 
-/** The first run, a branch that crashes n1 at event 100, and a third that leaves it at event 150 and crashes n2. */
+/** Creates a root branch, a fork that crashes n1 at event 100, and a fork of that which crashes n2 at event 150. */
 export function twiceForked(): Timeline {
   const t = make();
   run(t, 300);

@@ -1,4 +1,3 @@
-// What a timeline is told by whoever makes it, and what it says back: who watches, how acts are named, what became of one. Types only.
 import type { AnyRecord } from '../sim/events.ts';
 import type { Input, JournalEntry } from '../sim/inputs.ts';
 import type { About } from './about.ts';
@@ -6,33 +5,33 @@ import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Sees every event executed at a tip, live or in a restoration, and every fork before its first event. */
+/** Notified of every event executed at a tip, live or during a restore, and of every fork before its first event. */
 export interface Observer {
   onEvent(branch: Branch, record: AnyRecord, moment: Moment): void;
   onFork(child: Branch, parent: Branch): void;
-  /** A branch is taken up where it was left: what the observer had seen of it by then. */
+  /** Called when a branch is restored from saved state, with the observer state saved for it. */
   onKnown?(branch: Branch, seen: unknown): void;
-  /** A branch was removed. */
+  /** Called when a branch is deleted. */
   onGone(branch: Branch): void;
 }
 
 export interface TimelineOptions {
-  /** What is written about the run. */
+  /** The run's title, notes and bookmarks. */
   readonly about?: About;
   readonly observer?: Observer;
-  /** What a person would call an act, for the names of branches: "crash n1". */
+  /** Returns a label for an input, such as "crash n1". Used to name branches. */
   readonly nameAct?: (input: Input) => string;
   readonly maxKeyframes?: number;
-  /** Told every so many events at a tip, and when a branch is left: the live moment is worth keeping. */
+  /** Called periodically at a tip and when leaving a branch, to persist the live state. */
   readonly keep?: (t: Timeline) => void;
-  /** The first branch, where it has number and name already. */
+  /** ID and name of the root branch, when restoring a run. */
   readonly first?: { readonly id: number; readonly name: string };
 }
 
-/** What became of an act. It takes effect with the next `forward()`. */
+/** The result of journaling an input. The input is applied by the next `forward()`. */
 export interface Act {
   readonly entry: JournalEntry;
   readonly branch: Branch;
-  /** The branch is new: the act was in the past. */
+  /** True if the input created a new branch, because it was not at the end of the run. */
   readonly forked: boolean;
 }

@@ -1,4 +1,3 @@
-// Seek is straight execution; stepping, stopping and restoring lose nothing and change nothing. Branches have a test of their own.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Input, JournalEntry } from '../sim/inputs.ts';
@@ -10,7 +9,7 @@ import { act, crash, make, run, straight } from './testing.ts';
 import { isChoice, isDelivery, isEvent, isPhase } from './units.ts';
 
 describe('seeking', () => {
-  it('shows what straight execution gives, wherever one goes and in whatever order', { tags: ['slow'] }, () => {
+  it('matches uninterrupted execution for any sequence of targets', { tags: ['slow'] }, () => {
     const t = make({ lossPpm: 20_000, seed: 7 });
     run(t, 3000);
     act(t, crash(1));
@@ -29,7 +28,7 @@ describe('seeking', () => {
     );
   });
 
-  it('by time: after the last event at or before it', () => {
+  it('by time stops after the last event at or before that time', () => {
     const t = make({ jitterMicros: 0, syncJitterPercent: 0, clients: 6 });
     run(t, 2500);
     const times = records(t, 0, 2500).map((r) => r.at);
@@ -53,7 +52,7 @@ describe('seeking', () => {
     expect(t.live.world.digest()).toBe(digest);
   });
 
-  it('plays what is recorded, then goes on live', () => {
+  it('replays recorded events, then continues live', () => {
     const a = make();
     run(a, 1500);
     a.seek(400);
@@ -74,7 +73,7 @@ describe('seeking', () => {
     }
   });
 
-  it('goes anywhere in a hundred thousand events', () => {
+  it('reaches any point in a run of 100,000 events', () => {
     const t = make({ seed: 3 });
     run(t, 100_000);
     const digests = new Map(t.current.digests.map((d) => [d.event, d.digest]));
@@ -84,7 +83,7 @@ describe('seeking', () => {
     }
   });
 
-  it('the checks and the counts of a moment are those of that moment', () => {
+  it('restores the checks and counters of the target point', () => {
     const t = make();
     run(t, 700);
     const tried = { ...t.live.checks.tried };
@@ -100,7 +99,7 @@ describe('seeking', () => {
 describe('stepping', () => {
   const units = { event: isEvent, message: isDelivery, commit: isChoice, phase: isPhase };
 
-  it.each(Object.entries(units))('back by %s undoes forward by it', (_, wanted) => {
+  it.each(Object.entries(units))('a backward step by %s reverses a forward step', (_, wanted) => {
     const t = make();
     run(t, 4000);
     t.seek(0);
@@ -115,7 +114,7 @@ describe('stepping', () => {
     expect(drain(stepBack(t, wanted))).toBe(0);
   });
 
-  it('a choice is told once a slot, and a phase begins with candidate, leader and first Accept', () => {
+  it('detects each chosen slot once, and phases at candidacy, election and first Accept', () => {
     const t = make();
     run(t, 3000);
     const slots = new Set<number>();
@@ -130,7 +129,7 @@ describe('stepping', () => {
     expect(phases).toBeLessThan(10);
   });
 
-  it('finds the last event that fits, over many keyframes, or none', () => {
+  it('finds the last matching event across many keyframes, or returns null', () => {
     const t = make();
     run(t, 3000);
     expect(drain(findBack(t, 3000, (r) => r.number === 5))).toBe(5);
@@ -140,7 +139,7 @@ describe('stepping', () => {
 });
 
 describe('stopping', () => {
-  it('a violation stops the run at its event, on the branch where it is, and nowhere else', () => {
+  it('a violation stops only its own branch, at the violating event', () => {
     const t = make({
       seed: 5,
       switches: ['small-quorum', 'vote-before-sync', 'ignore-promise'],
@@ -167,7 +166,7 @@ describe('stopping', () => {
     expect(t.violation).toEqual(found);
   });
 
-  it('a person goes on in spite of a violation: it stays found, stops nothing more, and the run is had again from its journal', () => {
+  it('continuing past a violation keeps it recorded, does not stop again, and replays from the journal', () => {
     const t = make({ seed: 5, switches: ['reply-early'] });
     const goOn: Input = { kind: 'go-on' };
     run(t, 40);
@@ -190,11 +189,11 @@ describe('stopping', () => {
     expect(again.ok && [again.value.tipEvent, again.value.live.world.digest()]).toEqual([tipEvent, t.live.world.digest()]);
   });
 
-  it('a bug of the engine halts the run before the event, and what came before can be looked at', () => {
+  it('an engine bug halts the run before the event, and earlier states remain accessible', () => {
     const t = make();
     run(t, 400);
     const digest = t.live.world.digest();
-    const bad: JournalEntry = { event: 401, at: -1, input: { kind: 'heal' } }; // an input before its time
+    const bad: JournalEntry = { event: 401, at: -1, input: { kind: 'heal' } }; // The input's time is in the past.
     run(t, 1);
     t.current.journal.push(bad);
     expect(t.forward()).toBeNull();
@@ -206,7 +205,7 @@ describe('stopping', () => {
 });
 
 describe('restoring', () => {
-  it('gives back every branch to the byte, and the acts that had not taken effect', () => {
+  it('reproduces every branch exactly, including pending inputs', () => {
     const t = make({ lossPpm: 10_000 });
     run(t, 900);
     act(t, crash(4));
@@ -238,7 +237,7 @@ describe('restoring', () => {
     expect(r.forward()!.happening).toEqual({ kind: 'input', input: crash(5) });
   });
 
-  it('refuses branches that do not hang together', () => {
+  it('rejects branches that do not form a tree', () => {
     const { header } = make();
     const branch = (id: number, parent: number | null) => ({ id, name: `b${id}`, parent, forkEvent: 0, tip: 0 });
     const run = (branches: ReturnType<typeof branch>[]) =>

@@ -1,6 +1,6 @@
-// A run with its whole past: the live moment at the tip of the current branch, the moment that is shown, branches, keyframes. Acting at the
-// tip goes on; acting before it forks, and what had happened stays as a branch. Everything is had by re-execution from the journal, so
-// nothing here is ever wrong but slow. Never waits, never stores: whoever drives it commits an act between `act` and `forward`.
+// A run with its full history: the live state at the tip, the displayed state, branches and keyframes. An input at the tip extends the
+// branch, and an input in the past forks it. Every state is derived by replaying the journal. The timeline is synchronous and does no I/O:
+// the caller persists an input between `act` and `forward`.
 import { assert } from '../../base/assert.ts';
 import { refuse, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
@@ -18,22 +18,22 @@ import { Writing } from './writing.ts';
 
 export type { Act, Observer, TimelineOptions } from './timeline-options.ts';
 
-/** One owner. */
+/** Mutable; do not share. */
 export class Timeline {
   readonly header: RunHeader;
   readonly writing: Writing;
   readonly branches = new Branches();
   current: Branch;
-  /** At the tip of the current branch. */
+  /** The state at the tip of the current branch. */
   live: Moment;
-  /** The inputs that the run came with: not a person's acts. */
+  /** Number of scripted inputs that the run started with. They are not user actions. */
   private readonly scripted: number;
   private past: Moment | null = null;
   private restoring = false;
   private readonly keyframes: Keyframes;
   private readonly options: TimelineOptions;
 
-  /** `script`: inputs that are to take effect as the run comes to them; how many of them no person made, the header may say. */
+  /** `script` holds inputs to apply as the run reaches them. `header.scripted`, if set, is how many of them are not user actions. */
   constructor(header: RunHeader, script: readonly JournalEntry[] = [], options: TimelineOptions = {}) {
     this.writing = new Writing(options.about ?? onlyTitle(''));
     this.options = options;
@@ -46,9 +46,9 @@ export class Timeline {
     this.keyframes.begin(this.current, this.live);
   }
 
-  // Looking ------------------------------------------------------------------------------------------------------------
+  // Queries
 
-  /** The moment that is shown: of a past one the timeline's own, so look only. */
+  /** The displayed state. Owned by the timeline; do not mutate. */
   get shown(): Moment {
     return this.past ?? this.live;
   }
@@ -61,12 +61,12 @@ export class Timeline {
     return this.live.event;
   }
 
-  /** When the next event happens, seen from the shown moment. */
+  /** Returns the time of the event after the displayed state. */
   nextAt(): Micros | null {
     return this.shown.nextAt(this.current.journal);
   }
 
-  /** Why the current branch cannot go on at its tip, in a sentence; null: it can. */
+  /** Returns a message explaining why the current branch cannot advance at its tip, or null if it can. */
   stopped(): string | null {
     const { violation } = this.live;
     if (violation !== null && this.live.stops(this.current.journal))
@@ -78,7 +78,9 @@ export class Timeline {
     return this.live.violation;
   }
 
-  /** A moment of the current branch, the caller's own. Requires 0 ≤ event ≤ tip. Costs at most one keyframe distance. */
+  /**
+   * Returns a copy of the current branch's state after `event` events. Requires `0 <= event <= tip`. Replays at most one keyframe interval.
+   */
   momentAt(event: EventNumber): Moment {
     assert(event >= 0 && event <= this.tipEvent, 'a moment lies between the beginning and the tip', { event, tip: this.tipEvent });
     const shown = this.shown;
@@ -87,21 +89,21 @@ export class Timeline {
     return this.runTo(from.clone(), this.current, event);
   }
 
-  /** A moment of any branch, the caller's own. Requires 0 ≤ event ≤ its tip. Costs at most one keyframe distance. */
+  /** Like `momentAt`, but for any branch. */
   momentOf(branch: Branch, event: EventNumber): Moment {
     if (branch === this.current) return this.momentAt(event);
     if (event === branch.tipEvent) return this.endOf(branch).clone();
     return this.runTo(this.keyframes.nearest(branch, event).moment().clone(), branch, event);
   }
 
-  /** The moment at the tip of any branch: look only. */
+  /** Returns the state at the tip of a branch. Do not mutate it. */
   endOf(branch: Branch): Moment {
     if (branch === this.current) return this.live;
     const { tipEvent } = branch;
     return (branch.end ??= this.runTo(this.keyframes.nearest(branch, tipEvent).moment().clone(), branch, tipEvent));
   }
 
-  /** The same just after the last event at or before virtual time `at`. */
+  /** Returns the state of a branch after the last event at or before virtual time `at`. */
   momentOfTime(branch: Branch, at: Micros): Moment {
     if (at >= branch.tipAt) return this.momentOf(branch, branch.tipEvent);
     const moment = this.keyframes.nearestAt(branch, Math.max(0, at)).moment().clone();
@@ -110,12 +112,12 @@ export class Timeline {
     return moment;
   }
 
-  /** The place of the latest keyframe of the current branch before the event; 0 at the beginning. */
+  /** Returns the event number of the current branch's last keyframe before `event`, or 0. */
   keyframeBefore(event: EventNumber): EventNumber {
     return event <= 0 ? 0 : this.keyframes.nearest(this.current, event - 1).event;
   }
 
-  /** The latest keyframe up to the shown moment that fits, or the beginning: look only. */
+  /** Returns the latest matching keyframe up to the displayed state, or the first keyframe. Do not mutate it. */
   latestWith(fits: (moment: Moment) => boolean): Moment {
     for (let event = this.shown.event; ; event--) {
       const found = this.keyframes.nearest(this.current, event);
@@ -125,9 +127,9 @@ export class Timeline {
     }
   }
 
-  // Moving -------------------------------------------------------------------------------------------------------------
+  // Navigation
 
-  /** Shows the moment after `event` events. */
+  /** Displays the state after `event` events. */
   seek(event: EventNumber): void {
     const target = Math.max(0, Math.min(event, this.tipEvent));
     if (target === this.tipEvent) this.past = null;
@@ -136,12 +138,12 @@ export class Timeline {
     else this.past = this.momentAt(target);
   }
 
-  /** Shows the moment just after the last event at or before virtual time `at`. */
+  /** Displays the state after the last event at or before virtual time `at`. */
   seekTime(at: Micros): void {
     this.past = at >= this.live.at ? null : this.momentOfTime(this.current, at);
   }
 
-  /** On by one event: in the past the one that is recorded, at the tip a new one. Null where nothing happens any more, or the run has stopped. */
+  /** Advances by one event, replaying in the past or executing at the tip. Returns null if nothing is scheduled or the run has stopped. */
   forward(): AnyRecord | null {
     if (this.past === null) return this.advance();
     const record = this.past.step(this.current.journal);
@@ -149,7 +151,7 @@ export class Timeline {
     return record;
   }
 
-  // A new event at the tip.
+  // Executes a new event at the tip.
   private advance(): AnyRecord | null {
     if (this.current.halt !== null || this.live.stops(this.current.journal)) return null;
     const { event } = this.live;
@@ -177,7 +179,7 @@ export class Timeline {
     if (live.event % KEEP_EVERY === 0) this.options.keep?.(this);
   }
 
-  // The moment that threw is half changed: it is made anew, up to the event before.
+  // The failed step left the state partly updated, so rebuild it up to the previous event.
   private halt(event: EventNumber, error: unknown): void {
     this.current.halt = { event, says: error instanceof Error ? error.message : String(error) };
     this.live = this.runTo(this.keyframes.nearest(this.current, event).moment().clone(), this.current, event);
@@ -191,9 +193,12 @@ export class Timeline {
     return moment;
   }
 
-  // Acting -------------------------------------------------------------------------------------------------------------
+  // Inputs
 
-  /** Journals an input at the shown moment, at virtual time `at` (brought within the shown moment). Before the tip, or before a script's end, it forks. `joined`: a part of the act before. */
+  /**
+   * Journals an input at the displayed state. `at` is clamped between the previous and next events. Forks if the state is before the tip or
+   * scripted inputs are pending. `joined` makes the input part of the previous action.
+   */
   act(input: Input, at: Micros, joined = false): Result<Act> {
     const refusal = this.whyNot(input);
     if (refusal !== null) return refuse(refusal);
@@ -209,34 +214,35 @@ export class Timeline {
     return ok({ entry, branch: this.current, forked });
   }
 
-  // A run that a violation has stopped takes one act, which goes on past it; no other run takes that one.
+  // Returns the reason to reject an input, or null. `go-on` is valid only, and is the only valid input, when a violation has stopped the
+  // run.
   private whyNot({ kind }: Input): string | null {
     const violated = this.atTip && this.current.halt === null && this.live.stops(this.current.journal);
     if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
     return this.atTip ? this.stopped() : null;
   }
 
-  /** How many acts of a person the run has, on all its branches. */
+  /** Number of user inputs on all branches. */
   get acts(): number {
     let acts = 0;
     for (const b of this.branches.all()) acts += this.actsOf(b);
     return acts;
   }
 
-  /** And how many are the branch's own. */
+  /** Number of user inputs on one branch, excluding inherited ones. */
   actsOf(b: Branch): number {
     return b.journal.length - b.inherited - (b.parent === null ? this.scripted : 0);
   }
 
-  /** The inputs that `undo` would undo: the last act that took effect on this branch and was not part of its script. None: there was nothing. */
+  /** Returns the inputs that `undo` would revert: the last applied action, unless it was scripted. */
   lastAct(): readonly JournalEntry[] {
     const act = lastActOn(this.current);
     return act[0] === undefined || this.isScripted(act[0]) ? [] : act;
   }
 
   /**
-   * Takes the last act back: to the branch that it left, or, where it left none, to a new branch without it. Nothing is lost: the branch with
-   * the act stays. Shows the moment of the act.
+   * Undoes the last action by returning to the parent branch if the action created a fork, or by forking without it otherwise. The branch
+   * with the action is preserved. Displays the point of the action.
    */
   undo(): Result<readonly JournalEntry[]> {
     const act = this.lastAct();
@@ -259,7 +265,7 @@ export class Timeline {
     return place >= 0 && place < this.scripted;
   }
 
-  // Branches -----------------------------------------------------------------------------------------------------------
+  // Branches
 
   /** Makes the branch current, at its tip. */
   switchTo(id: number): Result<null> {
@@ -279,7 +285,7 @@ export class Timeline {
     return this.branches.rename(id, name);
   }
 
-  /** Removes a branch and all that leave from it; where one of them is shown, the branch that they left is shown then. What is gone, as data. */
+  /** Deletes a branch and its descendants, and returns their data for undo. Switches to the parent if the current branch is deleted. */
   prune(id: number): Result<Pruned> {
     const found = this.branches.prunable(id);
     if (!found.ok) return found;
@@ -291,7 +297,7 @@ export class Timeline {
     return ok(pruned);
   }
 
-  /** A bookmark at the moment after `event` events of the branch, or other words for the one that is there. */
+  /** Adds a bookmark, or replaces the bookmark at the same point. */
   putBookmark(bookmark: Bookmark): Result<Bookmark> {
     const { branch: id, event } = bookmark;
     const branch = this.branches.get(id);
@@ -308,7 +314,7 @@ export class Timeline {
     return known?.at ?? this.momentOf(branch, event).at;
   }
 
-  /** The run as data. */
+  /** Returns the run as plain data. */
   run(): Run {
     const all = [...this.branches.all()];
     return {
@@ -320,7 +326,7 @@ export class Timeline {
     };
   }
 
-  /** Adds a branch as a run has it and goes to its beginning; for restorations (restore.ts). Requires the parent to have come that far. */
+  /** Adds a stored branch and moves to its fork, for `restore.ts`. The parent must have reached the fork event. */
   adopt(as: { readonly id: number; readonly name: string }, parent: Branch, fork: EventNumber, own: readonly JournalEntry[]): void {
     this.restoring = true;
     this.switchTo(parent.id);
@@ -328,7 +334,7 @@ export class Timeline {
     this.restoring = false;
   }
 
-  /** Adds a branch of which something is known, without going there; the first one is there already. For restorations. */
+  /** Adds a branch from saved state without switching to it, for `restore.ts`. The root branch already exists and is updated. */
   know(as: RunBranch, own: readonly JournalEntry[], { facts, keyframe }: KnownBranch): void {
     const { event, at, forkAt, halt, violated, digests, bookmarks, seen } = facts;
     const parent = as.parent === null ? null : this.branches.get(as.parent)!;
@@ -340,12 +346,12 @@ export class Timeline {
     this.options.observer?.onKnown?.(branch, seen);
   }
 
-  /** Earlier moments of a branch that is known. */
+  /** Adds earlier persisted keyframes to a restored branch. */
   recall(branch: Branch, keyframes: readonly Keyframe[]): void {
     this.keyframes.recall(branch, keyframes);
   }
 
-  /** After a restoration: the branch that is current, at its tip. */
+  /** Switches to the tip of a branch during a restore, without dropping or persisting the previous branch. */
   settleAt(id: number): void {
     if (this.branches.get(id) !== undefined) {
       this.restoring = true;
@@ -354,7 +360,7 @@ export class Timeline {
     }
   }
 
-  // `moment` becomes the new branch's, at its fork.
+  // The new branch takes ownership of `moment`.
   private fork(moment: Moment, name: string): Result<null> {
     const room = this.branches.room();
     if (!room.ok) return room;
@@ -374,7 +380,7 @@ export class Timeline {
     this.keyframes.begin(child, moment);
   }
 
-  // A branch in which nothing was done and nothing happened is not kept.
+  // Deletes the branch being left if it is empty, otherwise persists it.
   private leave(): void {
     const left = this.current;
     left.end = this.live;

@@ -1,5 +1,4 @@
-// What people have written about the run of a timeline, while it is changed: title, author, notes, and bookmarks with the virtual time of their
-// moments. A bookmark that came with the run has its time when its moment has been executed. Decides nothing about branches: the timeline does.
+// A bookmark with its virtual time, which is known once its event has been executed.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { ABOUT_LIMITS, bookmarkOf, intoNotes, type About, type Bookmark } from './about.ts';
@@ -8,16 +7,16 @@ export interface PlacedBookmark extends Bookmark {
   readonly at: Micros;
 }
 
-/** By branch, by event. */
+/** A map keyed by branch ID and then event number. */
 type Places<T> = Map<number, Map<EventNumber, T>>;
 
-/** Owned by the timeline. */
+/** The editable title, author, notes and bookmarks of a run. Owned by the timeline. */
 export class Writing {
   title: string;
   author: string;
   notes: string;
   private readonly placed: Places<PlacedBookmark> = new Map();
-  /** Not executed yet. */
+  /** Bookmarks whose event has not been executed yet. */
   private readonly waiting: Places<Bookmark> = new Map();
 
   constructor({ title, author, notes, bookmarks }: About) {
@@ -30,7 +29,7 @@ export class Writing {
     }
   }
 
-  /** As data; by branch and event. */
+  /** Returns the annotations as plain data, with bookmarks sorted by branch and event. */
   about(): About {
     const { title, author, notes } = this;
     const all = [...listed<Bookmark>(this.placed), ...listed(this.waiting)].sort(inOrder);
@@ -38,7 +37,7 @@ export class Writing {
     return { title, author, notes, bookmarks };
   }
 
-  /** Those whose moments are there; by branch and event. */
+  /** Returns the bookmarks whose time is known, sorted by branch and event. */
   bookmarks(): readonly PlacedBookmark[] {
     return listed(this.placed).sort(inOrder);
   }
@@ -47,7 +46,7 @@ export class Writing {
     return this.placed.get(branch)?.get(event);
   }
 
-  /** A new one, or others words at its moment. */
+  /** Adds a bookmark, or replaces the bookmark at the same point. */
   put(bookmark: PlacedBookmark): Result<null> {
     const { branch, event } = bookmark;
     const isNew = this.at(branch, event) === undefined;
@@ -64,7 +63,7 @@ export class Writing {
     return ok(found);
   }
 
-  /** The branch has come to the event for the first time. Cheap: called for every event at a tip. */
+  /** Records the time of a pending bookmark at this event, if any. Called for every event at a tip, so it must be cheap. */
   passed(branch: number, event: EventNumber, time: Micros): void {
     const found = this.waiting.size === 0 ? undefined : this.waiting.get(branch)?.get(event);
     if (found === undefined) return;
@@ -72,18 +71,18 @@ export class Writing {
     at(this.placed, branch).set(event, { ...found, at: time });
   }
 
-  /** Those whose moments have not been come to. */
+  /** Returns the bookmarks whose event has not been reached. */
   unplaced(): readonly Bookmark[] {
     return listed(this.waiting);
   }
 
-  /** The branch is gone, and its moments with it. */
+  /** Drops the bookmarks of a deleted branch. */
   forget(branch: number): void {
     this.placed.delete(branch);
     this.waiting.delete(branch);
   }
 
-  /** After a restoration: what waits still will not come. Its words go into the notes. Gives how many did. */
+  /** After a restore, moves the text of unreachable bookmarks into the notes. Returns their count. */
   settle(): number {
     const homeless = listed(this.waiting).sort(inOrder);
     this.notes = intoNotes(this.about(), homeless).about.notes;

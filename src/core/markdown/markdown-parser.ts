@@ -27,7 +27,7 @@ const parser = new MarkdownIt({ html: false, linkify: true, maxNesting: MAX_DEPT
 // File names such as SPEC.md are not domains.
 parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false });
 parser.normalizeLinkText = (url) => url;
-// markup.ts checks each address, and keeps the text of a link that it rejects.
+// markup.ts validates each URL and keeps the text of a rejected link.
 parser.validateLink = () => true;
 
 // markdown-it silently drops text that is nested too deeply. Report the limit instead.

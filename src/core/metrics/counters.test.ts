@@ -1,4 +1,4 @@
-// A run counted by everything that counts: the same messages in the same phases, Rejects in the phase of what they refuse, each command once.
+// `Meter`, `RunCounters` and `Trend` must agree. A Reject counts in the phase of the message it rejects, and each command counts once.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import { Meter } from './meter.ts';
@@ -13,7 +13,7 @@ const WORLDS: readonly (readonly [string, Partial<Config>])[] = [
 ];
 
 describe('messages and commands', () => {
-  it.each(WORLDS)('are counted alike in every place: %s', (_, change) => {
+  it.each(WORLDS)('are counted the same by all counters: %s', (_, change) => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
     const [meter, counters, trend] = [new Meter(), makeCounters(), new Trend()];
     const rejects = { Prepare: 0, Accept: 0 };
@@ -47,7 +47,7 @@ describe('messages and commands', () => {
     expect([counters.commands, meter.commands]).toEqual([done.size, done.size]);
   });
 
-  it('Rejects come in both phases', () => {
+  it('Rejects occur in both phases', () => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, electionTimeoutMicros: 30_000, preVote: false } });
     const refused = new Set<string>();
     while (world.now < 5_000_000) {

@@ -1,5 +1,5 @@
-// What a run has cost and brought so far: messages by phase, answers, elections, no-ops. Counted event by event, kept with every keyframe. Of the
-// newest answers each is remembered, with what had been counted by then: figures that follow the controls come from these.
+// Cumulative run statistics, updated per event and stored in every keyframe. Recent replies are also sampled, so that the displayed metrics
+// react quickly to setting changes.
 import { isClient, type Micros, type Slot } from '../../base/units.ts';
 import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
@@ -10,18 +10,18 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { CommonRecord } from '../sim/reader.ts';
 import { NOTHING_BESIDE, withCopies, withDelivery, withNote, withRead, type Beside } from './take-over.ts';
 
-/** Answers remembered, the newest. */
+/** Number of recent reply samples retained. */
 export const MAX_ANSWERS = 256;
-/** Fewer say nothing. */
+/** Minimum number of reply samples needed for meaningful metrics. */
 export const LEAST_ANSWERS = 8;
 
-/** An answer, and what had been counted when it came. A value. */
+/** A client reply, with the counter values at the time it arrived. Immutable. */
 export interface Answer {
   readonly at: Micros;
   readonly afterMicros: Micros;
-  /** How it was read; null: a write. */
+  /** The read mode, or null for a write. */
   readonly read: ReadMode | null;
-  /** Slots that the node knew it lacked when it answered (Q5). */
+  /** Number of slots that the node knew it was missing when it replied (Q5). */
   readonly behind: number;
   readonly phase1: number;
   readonly phase2: number;
@@ -30,34 +30,37 @@ export interface Answer {
   readonly commands: number;
 }
 
-/** Mutable, with one owner; copy with `cloneCounters`. */
+/** Cumulative statistics of a run. Mutable; copy with `cloneCounters`. */
 export interface Counters {
-  /** Sent by anyone over the network, copies included. */
+  /** All messages sent over the network, including duplicates. */
   messages: number;
-  /** Prepares, Accepts, and what answers them, Rejects too. */
+  /** Messages per phase: Prepares or Accepts and their replies, including Rejects. */
   phase1: number;
   phase2: number;
-  /** Answers that clients have had. */
+  /** Replies received by clients. */
   acknowledged: number;
-  /** Round trips of Phase 1 and of Phase 2: elections started, and slots that a quorum's votes made chosen. */
+  /** Round trips per phase: elections started, and slots chosen by a quorum of votes. */
   phase1Rounds: number;
   phase2Rounds: number;
-  /** Commands that have taken effect, each once; and the last slot that any node has applied. */
+  /** Number of distinct commands applied. `appliedUpTo` is the highest slot that any node has applied. */
   commands: number;
   appliedUpTo: Slot;
-  /** Ballots that came to lead. */
+  /** Number of elections won. */
   elections: number;
   /** Slots filled with a no-op. */
   noops: number;
-  /** M2: since when a leader admits nothing for a change of members; and for how long the last change made it pause. Null: none. */
+  /**
+   * Time at which the leader stopped admitting requests for a reconfiguration (M2), or null. `pauseMicros` is the length of the last such
+   * pause.
+   */
   drainingSince: Micros | null;
   pauseMicros: Micros | null;
-  /** Since a setting was changed last, the newest. */
+  /** The most recent replies since the last setting change. */
   answers: Answer[];
-  /** Those before that change, and when it was: what it has changed stands beside. */
+  /** Replies from before the last setting change, for comparison. `changedAt` is the time of that change. */
   before: readonly Answer[];
   changedAt: Micros;
-  /** What tells it from Raft: the last take-over, holes, repairs. */
+  /** Statistics for comparing Multi-Paxos with Raft: the last takeover, gaps and repairs. */
   beside: Beside;
 }
 
@@ -81,14 +84,14 @@ export const makeCounters = (): Counters => ({
 });
 export const cloneCounters = (c: Counters): Counters => ({ ...c, answers: c.answers.slice() });
 
-/** Adds one event. It runs for every event, so each message and each note is looked at once. */
+/** Updates the counters for one event. This is a hot path, so each message and note is visited once. */
 export function count(c: Counters, record: CommonRecord): void {
   const { happening: h, sent, notes, actor } = record;
   if (sent.length > 0) countSent(c, record);
   if (c.beside.candidacies.length > 0) c.beside = withDelivery(c.beside, record);
   for (let i = 0; i < notes.length; i++) countNote(c, notes[i]!, record);
   if (isClient(actor)) for (const n of record.worldNotes) if (n.kind === 'answered') countAnswer(c, record.at, n);
-  // An input has no cause.
+  // Only inputs have a null cause.
   if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync')) beginAnew(c, record.at);
 }
 
@@ -97,7 +100,7 @@ function countSent(c: Counters, record: CommonRecord): void {
   let name: MessageClass | null = null;
   for (const f of record.sent) {
     if (f.from === f.to) continue;
-    // One message to several nodes has one class.
+    // Classify a broadcast message only once.
     if (f.message !== last) name = classOf(f, record);
     last = f.message;
     if (name !== null) c.messages++;
@@ -136,7 +139,7 @@ function countNote(c: Counters, n: Note, record: CommonRecord): void {
   c.beside = withNote(c.beside, n, record, c.phase1);
 }
 
-// What was measured under other settings says nothing of these. A few answers between two changes that belong together are forgotten.
+// Resets the reply samples after a setting change. If only a few replies arrived since the previous change, they are discarded.
 function beginAnew(c: Counters, at: Micros): void {
   if (c.answers.length >= LEAST_ANSWERS) {
     c.before = c.answers;
@@ -145,7 +148,7 @@ function beginAnew(c: Counters, at: Micros): void {
   c.answers = [];
 }
 
-// Stop-the-world: from the first request that it does not admit to the next that it does. By the α-window nothing pauses.
+// Measures how long a stop-the-world reconfiguration blocks requests. An alpha-window change has no pause.
 function countPause(c: Counters, at: Micros, stage: Extract<Note, { kind: 'membership' }>['stage']): void {
   if (stage === 'draining') c.drainingSince = at;
   else if (stage === 'proposed' && c.drainingSince === null) c.pauseMicros = 0;

@@ -1,4 +1,4 @@
-// What a power failure would cost, against what it does cost: with Paxos nothing that was acknowledged, with early answers what it said.
+// Compares the predicted cost of a power failure with the actual loss.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
@@ -6,7 +6,7 @@ import { crashCost } from './crash-cost.ts';
 
 const LOADED: Config = { ...DEFAULT_CONFIG, clients: 8, thinkMicros: 0, checkpointEvery: 0, readPercent: 0 };
 
-/** Commands answered and on no disk, after the power has failed. */
+/** Cuts the power and counts the answered commands that are on no disk. */
 function goneAfter(world: World, answered: readonly string[]): number {
   world.apply({ kind: 'power-failure' }, world.now);
   const kept = new Set<string>();
@@ -27,8 +27,8 @@ function run(config: Config, events: number): { readonly world: World; readonly 
   return { world, answered };
 }
 
-describe('what a crash of all would cost', () => {
-  test('nothing that was acknowledged, where every answer waits for its sync', () => {
+describe('the predicted cost of a power failure', () => {
+  test('includes no acknowledged command when every reply waits for its sync', () => {
     let unacknowledged = 0;
     for (let events = 500; events < 700; events += 7) {
       const { world } = run(LOADED, events);
@@ -39,7 +39,7 @@ describe('what a crash of all would cost', () => {
     expect(unacknowledged).toBeGreaterThan(0);
   });
 
-  test('as many as are gone when it happens, where answers leave early', () => {
+  test('matches the actual loss when replies are sent early', () => {
     let most = 0;
     for (let events = 600; events < 2_600; events += 200) {
       const { world, answered } = run({ ...LOADED, syncPolicy: 'background', groupMicros: 200_000, syncMicros: 5_000 }, events);

@@ -1,6 +1,6 @@
-// What it would cost if every node lost its power now and came back: the commands that stand in write caches only, told apart by whether a client
-// has been answered. Bounded: it looks at unsynced rows and at their slots, nowhere else. Changes nothing. A cache whose battery has failed loses
-// more than this, by chance; that is not counted.
+// Counts the commands that a cluster-wide power failure would lose because they exist only in write caches, split by whether the client has
+// a reply. Read-only and bounded: it inspects only unsynced rows and their slots. Random extra losses from a failed battery are not
+// counted.
 import type { Slot } from '../../base/units.ts';
 import type { Command, Entry } from '../../protocols/common/entry.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
@@ -8,16 +8,16 @@ import { readerOf, type Reader } from '../sim/reader.ts';
 import type { AnyNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
-/** Commands that every disk would lack. */
+/** Counts of commands that would be missing from every disk. */
 export interface CrashCost {
-  /** Their clients have been answered. */
+  /** Commands whose clients already have a reply. */
   readonly acknowledged: number;
   readonly unacknowledged: number;
 }
 
-/** Unsynced rows looked at on each disk, from the oldest. */
+/** Maximum unsynced rows inspected per disk, oldest first. */
 const MAX_ROWS = 4096;
-/** Durable rows looked at where memory does not tell: what is in somebody's cache was voted for lately. */
+/** Number of recent durable rows inspected when memory is inconclusive. Cached votes are recent, so their durable copies are too. */
 const LOOK_BACK = 256;
 const NOTHING: CrashCost = { acknowledged: 0, unacknowledged: 0 };
 
@@ -35,7 +35,8 @@ export function crashCost(world: AnyWorld): CrashCost {
   return cost;
 }
 
-// D3: adds the commands of the votes in the node's cache; returns their slots. D6: what is cut is in a durable checkpoint.
+// D3: adds the commands of the node's unsynced votes to `cached` and returns their slots. D6: truncated slots are skipped, because a
+// durable checkpoint covers them.
 function cachedVotes(world: AnyWorld, n: AnyNode, cached: Map<Slot, Map<string, Command>>): ReadonlySet<Slot> {
   const { rows, durable } = n.disk;
   const slots = new Set<Slot>();
@@ -51,7 +52,8 @@ function cachedVotes(world: AnyWorld, n: AnyNode, cached: Map<Slot, Map<string, 
   return slots;
 }
 
-// A node that is up remembers its last vote in a slot, and it is durable unless it is in the cache. Otherwise the rows themselves are read.
+// Removes commands that are durable on this node. A running node's last vote in a slot is durable unless it is in the cache. In other
+// cases, the disk rows are read.
 function forgetDurable(read: Reader<AnyProtocol>, n: AnyNode, inCache: ReadonlySet<Slot>, cached: Map<Slot, Map<string, Command>>): void {
   if (n.status !== 'crashed')
     for (const [slot, commands] of cached) {

@@ -1,4 +1,3 @@
-// Figures of the newest answers, on a real run: what they count, when they begin anew, that they stay bounded.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makeWorld } from '../sim/world.ts';
@@ -15,8 +14,8 @@ const run = (events: number) => {
   return { world, counters, go };
 };
 
-describe('figures', () => {
-  test('none before something was answered', () => {
+describe('recent performance metrics', () => {
+  test('are null before any reply', () => {
     const { world, counters } = run(50);
     expect(figuresOf(counters, world.now)).toBeNull();
   });
@@ -34,19 +33,19 @@ describe('figures', () => {
     expect(f.reads.map((r) => r.mode)).toEqual(['log']);
   });
 
-  test.each(['stop-the-world', 'alpha-window'] as const)('M2, M3: how long a change of members pauses commands: %s', (policy) => {
+  test.each(['stop-the-world', 'alpha-window'] as const)('M2, M3: measure how long a reconfiguration pauses commands: %s', (policy) => {
     const { world, counters, go } = run(2_000);
     expect(counters.pauseMicros).toBeNull();
     count(counters, world.apply({ kind: 'add-node' }, world.now));
     count(counters, world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, world.now));
     go(2_000);
     if (policy === 'alpha-window') expect(counters.pauseMicros).toBe(0);
-    // At least the round in which the configuration itself is chosen.
+    // The pause lasts at least the round trip that chooses the configuration.
     else expect(counters.pauseMicros).toBeGreaterThan(2 * DEFAULT_CONFIG.delayMicros);
     expect(counters.drainingSince).toBeNull();
   });
 
-  test('a setting that is changed: the figures begin anew, and those before it stand beside', () => {
+  test('retain the previous samples for comparison when a setting changes', () => {
     const { world, counters, go } = run(4_000);
     const set = (value: number): void => {
       count(counters, world.apply({ kind: 'set', field: 'syncMicros', value }, world.now));
@@ -60,7 +59,7 @@ describe('figures', () => {
     expect(figuresOf(counters, world.now)!.p50Micros).toBeGreaterThan(then.p50Micros + 30_000);
   });
 
-  test('bounded, and a copy stands by itself', () => {
+  test('use a bounded number of samples, and clones are independent', () => {
     const { counters, go } = run(60_000);
     expect(counters.acknowledged).toBeGreaterThan(MAX_ANSWERS);
     expect(counters.answers).toHaveLength(MAX_ANSWERS);
@@ -71,7 +70,7 @@ describe('figures', () => {
     expect(counters.answers.at(-1)).not.toBe(before);
   });
 
-  test('a changed setting begins them anew', () => {
+  test('are reset by a setting change', () => {
     const { world, counters } = run(6_000);
     count(counters, world.apply({ kind: 'set', field: 'syncMicros', value: 8_000 }, world.now));
     expect(figuresOf(counters, world.now)).toBeNull();

@@ -1,5 +1,5 @@
-// Rates and percentiles of a run's newest answers: what a person sets beside a model. Pure; cheap enough for every picture, since the answers that
-// are remembered are few.
+// Throughput and latency percentiles over a run's most recent replies, for comparison with the performance model. The sample is small, so
+// this is cheap enough to compute per frame.
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
@@ -9,18 +9,18 @@ export interface ReadFigures {
   readonly mode: ReadMode;
   readonly answers: number;
   readonly p50Micros: Micros;
-  /** The most slots that an answer was known to lack. */
+  /** Maximum number of slots by which a read was known to lag. */
   readonly behind: number;
 }
 
 export interface Figures {
-  /** Of how many answers, within which time, all of this speaks. */
+  /** Number of replies in the sample. `spanMicros` is the time that they cover. */
   readonly answers: number;
   readonly spanMicros: Micros;
   readonly perSecond: number;
   readonly p50Micros: Micros;
   readonly p99Micros: Micros;
-  /** Between the first and the last of these answers. */
+  /** Counts between the first and last reply of the sample. */
   readonly phase1: number;
   readonly phase2: number;
   readonly phase1Rounds: number;
@@ -29,7 +29,7 @@ export interface Figures {
   readonly reads: readonly ReadFigures[];
 }
 
-/** Null: too little has been answered since the last setting was changed. `now`: the time of the picture; silence since the last answer counts. */
+/** Returns null if too few replies have arrived since the last setting change. The span ends at `now`, so idle time lowers the rate. */
 export function figuresOf(counters: { readonly answers: readonly Answer[] }, now: Micros): Figures | null {
   const { answers } = counters;
   const [first, last] = [answers[0], answers.at(-1)];

@@ -1,4 +1,4 @@
-// To which part of the protocol messages are counted.
+// The part of the protocol that a message is counted under.
 import type { AnyFlight, AnyRecord } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
 import { kindOf } from '../sim/messages/table.ts';
@@ -16,7 +16,10 @@ const CLASSES: Readonly<Record<MessageKind, MessageClass>> = {
   client: 'client',
 };
 
-/** Null: nothing that `record` has sent over the network. A Reject, and members named in answer, belong to what they answer (A1, A3, A4, A5). */
+/**
+ * Returns null unless this event sent the flight over the network. Reject and Members replies take the class of the message that they
+ * answer (A1, A3, A4, A5).
+ */
 export function classOf(f: AnyFlight, { number, happening }: AnyRecord): MessageClass | null {
   if (f.from === f.to || f.sentBy !== number) return null;
   const { type } = f.message;

@@ -1,26 +1,24 @@
-// What a run costs and gives, counted from its events: messages by phase, commands answered and how long they took, leaders and elections,
-// and the wait for them. Bounded: of the latencies the newest are kept, and that many are said.
+// Collects run metrics from events: messages by class, answered commands, latencies and elections. Only the newest latencies are retained.
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros, Slot } from '../../base/units.ts';
 import type { AppliedResult } from '../../protocols/paxos/algorithm/effects.ts';
 import type { AnyRecord } from '../sim/events.ts';
 import { classOf, type MessageClass } from './message-class.ts';
 
-/** Latencies kept, the newest. */
 const MAX_LATENCIES = 65_536;
 
-/** Commands applied that were not applied before (S2). */
+/** Counts the results that are not duplicates (S2). */
 export const newIn = (results: readonly AppliedResult[]): number => results.reduce((n, r) => n + (r.repeated ? 0 : 1), 0);
 
-/** What has been counted since the meter was made or `reset`. */
+/** Metrics since the meter was created or `reset`. */
 export class Meter {
   /** Messages sent over the network, by class. */
   messages: Record<MessageClass, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };
-  /** Commands that clients were answered, reads that took no slot among them. */
+  /** Requests answered, including reads that bypassed the log. */
   answered = 0;
-  /** Commands of the log that have taken effect: each once, however often it was proposed or sent (S2). */
+  /** Commands applied from the log, each counted once regardless of retries (S2). */
   commands = 0;
-  /** Elections started, and those that made a leader. */
+  /** Elections started (`candidacies`) and won (`elections`). */
   candidacies = 0;
   elections = 0;
   private latencies: Micros[] = [];
@@ -45,13 +43,13 @@ export class Meter {
     for (const n of r.worldNotes) if (n.kind === 'answered') this.noteAnswer(n.afterMicros);
   }
 
-  /** Commands answered in a second of virtual time: of the time between the first event counted and the last. */
+  /** Answered commands per second of virtual time, between the first and last observed events. */
   throughput(): number {
     const span = this.until - (this.since ?? this.until);
     return span === 0 ? 0 : (this.answered * 1_000_000) / span;
   }
 
-  /** The latencies below which so many per cent of the newest answers lie, in µs; null: there are none. */
+  /** Returns the given percentiles of the retained latencies in µs, or nulls if there are none. */
   latencyAt(...percents: readonly number[]): (Micros | null)[] {
     const sorted = [...this.latencies].sort((a, b) => a - b);
     return percents.map((percent) => percentileOf(sorted, percent));
@@ -61,12 +59,12 @@ export class Meter {
     return this.latencyAt(percent)[0]!;
   }
 
-  /** Messages of the class for each command of the log. */
+  /** Returns the number of messages of this class per applied command. */
   perCommand(name: MessageClass): number {
     return this.commands === 0 ? 0 : this.messages[name] / this.commands;
   }
 
-  /** Counts from here on. What has taken effect before is not new when others apply it. */
+  /** Resets the counters. Keeps the applied index, so that slots are not counted again when other nodes apply them. */
   reset(): void {
     const { appliedUpTo } = this;
     Object.assign(this, new Meter());

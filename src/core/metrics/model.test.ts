@@ -1,4 +1,4 @@
-// The model against the engine: in every world where it gives a figure, what is measured is near it; where things are sent again and again, it is silent.
+// Compares the analytic model with measurements from the simulator.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import { foresee, predict } from './model.ts';
@@ -37,7 +37,7 @@ const NEAR: readonly (readonly [string, Partial<Config>])[] = [
 ];
 
 describe('the model', () => {
-  it.each(NEAR)('is near what is measured: %s', { tags: ['slow'] }, (_, change) => {
+  it.each(NEAR)('is close to the measurement: %s', { tags: ['slow'] }, (_, change) => {
     const { model, perSecond, p50Micros, phase1, phase2 } = measured(change);
     const off = (found: number | null, foreseen: number | null): number => Math.abs(found! / foreseen! - 1);
     expect(off(perSecond, model.perSecond), `${perSecond} a second, by the model ${model.perSecond}`).toBeLessThan(0.12);
@@ -46,18 +46,18 @@ describe('the model', () => {
     if (model.phase2 !== null) expect(Math.abs(phase2! - model.phase2)).toBeLessThan(0.8);
   });
 
-  it('is silent where repeats make repeats: Basic Paxos under load, a link that every Accept fills', () => {
+  it('makes no prediction when retries amplify: Basic Paxos under load, or a link saturated by Accepts', () => {
     const silent = { phase1: null, phase2: null, perSecond: null, latencyMicros: null };
     for (const change of [{ ...BUSY, election: 'basic' } as const, { ...BUSY, bandwidthKibPerSecond: 5 }])
       expect(measured(change).model).toEqual(silent);
   });
 
-  it('is silent about what it does not know', () => {
+  it('makes no prediction for unsupported features', () => {
     for (const change of [{ protocol: 'raft' } as const, { thrifty: true }, { quorum1: 4, quorum2: 2 }])
       expect(foresee({ ...DEFAULT_CONFIG, ...change })).toMatchObject({ phase2: null, perSecond: null });
   });
 
-  it('knows that a leader’s card fills with the number of nodes', () => {
+  it('predicts that the leader’s network card saturates sooner with more nodes', () => {
     const full = (nodes: number): number => predict({ ...DEFAULT_CONFIG, nodes, cardKibPerSecond: 100, window: 64 }).fullPerSecond;
     expect(full(3) / full(9)).toBeGreaterThan(3);
   });

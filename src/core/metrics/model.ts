@@ -1,27 +1,27 @@
-// What a back-of-an-envelope model says of a configuration, to stand beside what is measured: one command at a time by its round trips and syncs,
-// many by whatever is full first. Where it would have to guess, it says nothing.
+// A back-of-the-envelope performance model, shown next to measurements. Latency comes from round trips and syncs, and throughput from the
+// first resource to saturate. The model makes no prediction where it would have to guess.
 import type { Micros } from '../../base/units.ts';
 import { answersEarly, CACHE_MICROS, type Config } from '../sim/config.ts';
 import { timeOfBytes, voteBytes } from '../sim/sizes.ts';
 import { hasRegions } from '../sim/regions.ts';
 
 export interface Prediction {
-  /** From proposing to choosing, with nothing else under way; in Basic mode with its Phase 1. */
+  /** Time from proposal to commit on an idle cluster. Includes Phase 1 in Basic mode. */
   readonly commitMicros: Micros;
-  /** Commands in a second with one outstanding. */
+  /** Commands per second with one command outstanding. */
   readonly onePerSecond: number;
-  /** The same with the window full, as far as the leader's processor and card, the links and the disks allow. */
+  /** Commands per second with a full window, limited by the leader's processor and network card, the links and the disks. */
   readonly fullPerSecond: number;
-  /** Messages that the leader sends and receives for one command: Accepts, Accepteds, request, reply. */
+  /** Messages that the leader sends and receives per command: Accepts, Accepteds, the request and the reply. */
   readonly leaderMessages: number;
 }
 
-/** Requires a majority that is up, a calm network, no loss. The quickest quorum counts; n1 leads. */
+/** Assumes that a majority is up, the network is stable and lossless, n1 leads, and the fastest quorum decides. */
 export function predict(c: Config): Prediction {
   const others = c.nodes - 1;
   const { phase } = decidingVote(c);
   if (c.election === 'basic') {
-    // E4, D1: a promise of one's own is synced before others are asked; and one command waits for the other.
+    // E4, D1: the candidate syncs its own promise before sending Prepares, and commands run one at a time.
     const commitMicros = Math.round(syncMicros(c, 0) + 2 * phase);
     const onePerSecond = 1_000_000 / commitMicros;
     return { commitMicros, onePerSecond, fullPerSecond: onePerSecond, leaderMessages: 4 * others + 2 };
@@ -35,7 +35,7 @@ export function predict(c: Config): Prediction {
   };
 }
 
-/** Commands in a second, as far as each of them allows. */
+/** Returns the commands per second that each resource allows. */
 function capacities(c: Config): Readonly<Record<'window' | 'processor' | 'network' | 'disk', number>> {
   const { phase, sync } = decidingVote(c);
   const window = (c.window * c.batchSize * 1_000_000) / (phase + waitMicros(c, sync, (c.window - 1) / phase));
@@ -43,12 +43,12 @@ function capacities(c: Config): Readonly<Record<'window' | 'processor' | 'networ
 }
 
 /**
- * What keeps a steady load from being served faster. Of clients that wait for their answers: what most of the wait goes to. `load`: the clients do
- * not ask for more.
+ * The factor that limits throughput under steady load. For closed-loop clients, this is the largest part of their wait. `load` means that
+ * the clients offer no more work.
  */
 export type Limit = 'window' | 'processor' | 'network' | 'disk' | 'delay' | 'sync' | 'load';
 
-/** Null: the model says nothing of such a configuration. */
+/** Returns null if the model makes no prediction for this configuration. */
 export function limitOf(c: Config): Limit | null {
   const { perSecond } = foresee(c);
   if (perSecond === null || c.clients === 0) return null;
@@ -62,9 +62,9 @@ export function limitOf(c: Config): Limit | null {
   return 2 * sync > wait ? 'sync' : 'delay';
 }
 
-/** What the model says of a steady load; null where it says nothing. */
+/** Predicted metrics under steady load. A field is null if the model makes no prediction. */
 export interface Foreseen {
-  /** Messages for a command of the log. Of a batch there are fewer, by how full it is: null. */
+  /** Messages per logged command. `phase2` is null with batching, because it depends on how full the batches are. */
   readonly phase1: number | null;
   readonly phase2: number | null;
   readonly perSecond: number | null;
@@ -73,28 +73,28 @@ export interface Foreseen {
 
 const SILENT: Foreseen = { phase1: null, phase2: null, perSecond: null, latencyMicros: null };
 
-/** What of the configuration the model does not know, in a few words; null: it knows all of it. */
+/** Names a feature of the configuration that the model does not support, or returns null. */
 export function unknownToModel(c: Config): string | null {
   if (hasRegions(c)) return 'regions';
-  // Its followers refuse entries that overtake others, and its leader then sends several in one message.
+  // Raft followers reject reordered entries, and the leader then sends several in one message.
   if (c.protocol === 'raft') return 'Raft';
   if (c.thrifty) return 'thrifty leaders';
   return c.quorum2 > 0 || (c.quorum1 > 0 && c.election === 'basic') ? 'flexible quorums' : null;
 }
 
-/** Knows nodes, network and disks as they are set, and who waits for whom. No crash, no election, no jitter. */
+/** Models nodes, network, disks and queueing. Ignores crashes, elections and jitter. */
 export function foresee(c: Config): Foreseen {
   if (unknownToModel(c) !== null) return SILENT;
   const { commitMicros, fullPerSecond } = predict(c);
   const closed = c.load === 'closed';
-  // B1: fewer clients than a batch has room for never fill it.
+  // B1: a batch never fills if there are fewer clients than its size.
   const collected = closed && c.batchSize > 1 && c.clients < c.batchSize ? c.batchMicros : 0;
   const alone = 2 * c.delayMicros + commitMicros + collected;
   const askedIf = (latency: Micros): number => (closed ? (c.clients * 1_000_000) / (latency + c.thinkMicros) : c.clients * c.openPerSecond);
   const entries = Math.min(fullPerSecond, askedIf(alone)) / (c.batchSize * 1_000_000);
   const served = alone + (c.election === 'basic' ? 0 : waitMicros(c, decidingVote(c).sync, entries));
   const perSecond = Math.min(fullPerSecond, askedIf(served));
-  // Little's law: whoever does not think waits.
+  // Little's law: every client that is not thinking is waiting for a reply.
   const latencyMicros = closed && c.clients > 0 ? Math.round((c.clients * 1_000_000) / perSecond) - c.thinkMicros : null;
   const both = 2 * (c.nodes - 1);
   if (isRepeated(c, perSecond, latencyMicros)) return SILENT;
@@ -108,8 +108,8 @@ export function foresee(c: Config): Foreseen {
   };
 }
 
-// Where things take so long that they are sent again, the repeats take their share, and there are more of them: no envelope says where that ends.
-// In Basic mode each node proposes what a client repeats; a full network carries every Accept that is sent again (L6).
+// Whether latency is high enough to trigger retries, whose feedback the model cannot predict. In Basic mode, each node proposes a client's
+// retry, and a saturated network also carries every resent Accept (L6).
 function isRepeated(c: Config, perSecond: number, latencyMicros: Micros | null): boolean {
   if (c.election === 'basic')
     return latencyMicros === null ? perSecond < c.clients * c.openPerSecond : latencyMicros > c.clientTimeoutMicros / 3;
@@ -117,7 +117,10 @@ function isRepeated(c: Config, perSecond: number, latencyMicros: Micros | null):
   return perSecond === byNetwork(c) && (open * 1_000_000) / perSecond > c.resendMicros;
 }
 
-/** Question, sync, answer: until a quorum has voted, the leader perhaps not among it; and how long the sync of its last vote takes. */
+/**
+ * Returns the time until a quorum has voted (Accept, sync and Accepted), and the sync time of the deciding vote. The quorum may exclude the
+ * leader.
+ */
 function decidingVote(c: Config): { readonly phase: number; readonly sync: number } {
   const others = c.nodes - 1;
   const needed = c.nodes >> 1;
@@ -132,18 +135,18 @@ function decidingVote(c: Config): { readonly phase: number; readonly sync: numbe
   return votes.sort((a, b) => a.phase - b.phase)[needed]!;
 }
 
-// What is written while a sync is under way waits for the next one: half a sync on average, as often as the disk is busy. `entries`: in a µs.
+// A write made during a sync waits for the next: half a sync on average, scaled by disk utilization. `entries` is a rate per µs.
 const waitMicros = (c: Config, sync: number, entries: number): number =>
   c.syncPolicy === 'each' ? 0 : (sync / 2) * Math.min(1, entries * sync);
 
-/** Of one vote, at the node in that place. */
+/** Sync time for one vote on the node at this zero-based index. */
 function syncMicros(c: Config, place: number): number {
   if (answersEarly(c)) return 0;
   if (c.battery) return CACHE_MICROS;
   return (c.nodeSyncMicros[place] ?? c.syncMicros) + Math.floor(timeOfBytes(voteBytes(1), c.diskKibPerSecond));
 }
 
-// Heartbeats and their answers take their part of the leader's time.
+// Heartbeats and their replies use part of the leader's processor time.
 function byProcessor(c: Config): number {
   const each = c.sendMicros + c.receiveMicros;
   if (each === 0) return Infinity;
@@ -151,7 +154,7 @@ function byProcessor(c: Config): number {
   return (left * c.batchSize * 1_000_000) / (c.nodes * each);
 }
 
-// The leader's card sends every entry to each of the others, an answer for each command, and heartbeats; a link carries an entry once.
+// The leader's network card sends each entry to every peer, plus replies and heartbeats. A link carries each entry once.
 function byNetwork(c: Config): number {
   const others = c.nodes - 1;
   const bytes = voteBytes(c.batchSize);
@@ -161,7 +164,7 @@ function byNetwork(c: Config): number {
   return most === 0 ? Infinity : (c.batchSize * 1_000_000) / most;
 }
 
-// Policy each: one record a sync, and every entry is a record on each disk. Otherwise only its bytes count.
+// Under the `each` policy, every entry costs one sync on each disk. Otherwise only the bytes count.
 function byDisk(c: Config): number {
   if (answersEarly(c) || c.battery) return Infinity;
   const syncs = Array.from({ length: c.nodes }, (_, i) => syncMicros(c, i)).sort((a, b) => a - b);

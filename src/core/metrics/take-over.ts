@@ -1,5 +1,5 @@
-// What a new leader found and had to do, and what else tells Multi-Paxos from Raft: read off each event, for the table “Rules that differ”. Values:
-// replaced, never changed, so that keyframes share them. It counts; it judges nothing.
+// Statistics for the "Rules that differ" table, which compares Multi-Paxos with Raft. Values are immutable so that keyframes can share
+// them.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
@@ -7,24 +7,27 @@ import type { PromiseMessage, ReadMode } from '../../protocols/paxos/algorithm/m
 import type { CommonRecord } from '../sim/reader.ts';
 import { messageBytes } from '../sim/sizes.ts';
 
-/** The last node that came to lead, and its election. */
+/** Statistics of the most recent successful election. */
 export interface TakeOver {
   readonly node: NodeId;
   readonly ballot: string;
-  /** How long its candidacy took. */
+  /** Duration of the candidacy. */
   readonly micros: Micros;
-  /** How often it asked: once, and again where answers did not come (L6). */
+  /** Number of Prepare rounds: one, plus resends (L6). */
   readonly asked: number;
-  /** Prepare and Promise sent in that time, by anybody. */
+  /** Phase 1 messages sent by any node during the candidacy. */
   readonly messages: number;
   readonly quorum: readonly NodeId[];
-  /** Of these, who had a later last vote than the candidate: by ballot, then by slot, as Raft compares last entries. */
+  /** Quorum members whose last vote was later than the candidate's, comparing ballot and then slot, as Raft does. */
   readonly ahead: readonly NodeId[];
-  /** Votes that the others of the quorum reported, about how many bytes these promises had, and in how many of the slots it had no vote itself. */
+  /**
+   * Votes reported by the other quorum members. `bytes` is the approximate size of their promises, and `learned` counts the slots in which
+   * the candidate had no vote.
+   */
   readonly votes: number;
   readonly bytes: number;
   readonly learned: number;
-  /** L3: slots proposed again, and filled with a no-op; L2: entries fetched. */
+  /** Slots re-proposed and slots filled with a no-op (L3), and entries fetched (L2). */
   readonly adopted: number;
   readonly filled: number;
   readonly fetched: number;
@@ -41,12 +44,12 @@ interface Candidacy {
 
 export interface Beside {
   readonly takeOver: TakeOver | null;
-  /** Candidacies that have neither come to lead nor been followed by another of the same node. */
+  /** The latest unsuccessful or pending candidacy of each node. */
   readonly candidacies: readonly Candidacy[];
-  /** Slots that their leader knew to be chosen while one below was not. */
+  /** Number of slots that a leader saw chosen while a lower slot was not. */
   readonly aboveHole: number;
   readonly adopted: number;
-  /** Chosen entries copied to nodes that lacked them, and checkpoints sent instead; about how many bytes. */
+  /** Counts and approximate sizes of the entries and checkpoints sent to lagging nodes. */
   readonly copied: number;
   readonly copiedBytes: number;
   readonly checkpointsSent: number;
@@ -84,7 +87,7 @@ export function withCopies(b: Beside, m: Parameters<typeof messageBytes>[0] & { 
   return { ...b, copied: b.copied + m.entries.length, copiedBytes: b.copiedBytes + messageBytes(m) };
 }
 
-/** The same value where the note tells nothing. `phase1`: messages of Phase 1 so far, this event’s among them. */
+/** Updates the statistics for a note, or returns them unchanged. `phase1` is the Phase 1 message count including this event. */
 export function withNote(b: Beside, n: Note, record: CommonRecord, phase1: number): Beside {
   const { actor, at } = record;
   switch (n.kind) {
@@ -120,7 +123,7 @@ function withProposal(b: Beside, node: NodeId, n: Note & { kind: 'propose' }): B
   return { ...b, adopted: b.adopted + adopted, takeOver };
 }
 
-// R3: what is chosen and cannot be applied at once stands above a hole.
+// R3: a slot that is chosen but not applied in the same event lies above a gap.
 function withChoice(b: Beside, n: Note & { kind: 'chosen' }, record: CommonRecord): Beside {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
@@ -152,7 +155,7 @@ function takeOver(b: Beside, node: NodeId, n: Note & { kind: 'lead' }, at: Micro
   };
 }
 
-// §5.4.1 of the Raft paper, said of votes: the later ballot of the last one, then the higher slot. One without a vote to report ends where it knows the log to be chosen.
+// Applies §5.4.1 of the Raft paper to promises: compares the last vote's ballot, then its slot. A promise without votes uses `chosenUpTo`.
 function isLater(a: PromiseMessage, b: PromiseMessage): boolean {
   const [x, y] = [a.votes.at(-1), b.votes.at(-1)];
   if (x === undefined || y === undefined) return (x?.slot ?? a.chosenUpTo) > (y?.slot ?? b.chosenUpTo);

@@ -1,4 +1,3 @@
-// The trend of a run: the same however it is folded, nothing lost when bins are joined, and few bins however long it is.
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makeWorld } from '../sim/world.ts';
@@ -20,7 +19,7 @@ function fold(until: number, looksAt: readonly number[] = []) {
   return { seen: trend.seen(), answered };
 }
 
-test('has few bins however long the run is, and loses no answer', () => {
+test('limits the number of bins without losing replies', () => {
   for (const until of [200_000, 1_500_000, 9_000_000]) {
     const { seen, answered } = fold(until);
     expect(seen.bins.length).toBeLessThanOrEqual(100);
@@ -29,11 +28,11 @@ test('has few bins however long the run is, and loses no answer', () => {
   }
 });
 
-test('is the same whether it was looked at on the way or not', () => {
+test('is not affected by intermediate reads', () => {
   expect(fold(3_000_000, [100_000, 900_000, 2_000_000]).seen).toEqual(fold(3_000_000).seen);
 });
 
-test('says what waits at the leader, what a command costs and how long it takes', () => {
+test("reports the leader's queue, messages per command and latency", () => {
   const { bins } = fold(4_000_000).seen;
   const bin = bins.at(-2)!;
   expect(bin.queued).toBeGreaterThanOrEqual(3);

@@ -1,5 +1,5 @@
-// What a run brought, bin by bin of virtual time: answers and their latencies, messages, and what waited at the leader. Folded event by event; the
-// same however it is come to. Bounded: where there would be too many bins, two become one, and of many latencies in one every second is kept.
+// Time series of a run's replies, latencies, messages and leader queue length, binned by virtual time. Memory is bounded: adjacent bins are
+// merged when there are too many, and latency samples are halved when a bin is full.
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
 import type { AnyRecord } from '../sim/events.ts';
@@ -9,10 +9,10 @@ import type { AnyWorld } from '../sim/world.ts';
 
 export interface TrendBin {
   readonly answered: number;
-  /** Null: nothing was answered. */
+  /** Null if the bin has no replies. */
   readonly p50Micros: Micros | null;
   readonly p99Micros: Micros | null;
-  /** Requests that waited for a slot at a leader, at most. */
+  /** Peak number of requests waiting for a slot at a leader. */
   readonly queued: number;
   readonly phase1: number;
   readonly phase2: number;
@@ -23,16 +23,15 @@ export interface TrendSeen {
   readonly bins: readonly TrendBin[];
 }
 
-/** Bins that are kept, and that are shown. */
 const MOST_KEPT = 256;
 const MOST_SHOWN = 100;
-/** The first width; it doubles. */
+/** Initial bin width. It doubles whenever bins are merged. */
 const FIRST_WIDTH: Micros = 5_000;
-/** Bins are joined while they have fewer answers than this on average: one says little. */
+/** Bins are merged for display while they average fewer replies than this. */
 const LEAST_ANSWERS = 3;
-/** As few as that are not joined further. */
+/** Sparse bins are never merged below this count. */
 const FEWEST = 12;
-/** Latencies kept in a bin. */
+/** Maximum number of latency samples per bin. */
 const MOST_LATENCIES = 4096;
 
 interface Bin {
@@ -43,13 +42,13 @@ interface Bin {
   phase2: number;
 }
 
-/** One owner. */
+/** Accumulates the time series for one run. */
 export class Trend {
   private width = FIRST_WIDTH;
   private bins: Bin[] = [];
   private queued = 0;
 
-  /** `world`: as the event left it. */
+  /** `world` is the state after the event. */
   observe(record: AnyRecord, world: AnyWorld): void {
     const bin = this.at(record.at);
     this.queued = waiting(world);
@@ -66,7 +65,7 @@ export class Trend {
     }
   }
 
-  /** For a picture: bins joined until there are few enough, and enough in each. */
+  /** Returns the series for display, merging bins until they are few and full enough. */
   seen(): TrendSeen {
     let { bins, width } = this;
     const answered = bins.reduce((sum, b) => sum + b.answered, 0);
@@ -83,13 +82,13 @@ export class Trend {
       this.width *= 2;
     }
     const place = Math.floor(time / this.width);
-    // What waited goes on waiting through bins in which nothing happened.
+    // The queue length carries over into bins without events.
     while (this.bins.length <= place) this.bins.push({ answered: 0, latencies: [], queued: this.queued, phase1: 0, phase2: 0 });
     return this.bins[place]!;
   }
 }
 
-/** Requests that wait for a slot, at whoever leads. */
+/** Returns the longest request queue of any leader. */
 function waiting(world: AnyWorld): number {
   let most = 0;
   for (const n of world.nodes)
@@ -117,7 +116,7 @@ function join(a: Bin, b: Bin): Bin {
   };
 }
 
-/** Of the sorted ones: percentiles stay where they are. */
+/** Drops every second sample in sorted order, which preserves the percentiles. */
 const everySecond = (latencies: readonly Micros[]): Micros[] => [...latencies].sort((a, b) => a - b).filter((_, i) => i % 2 === 0);
 
 function figures({ answered, latencies, queued, phase1, phase2 }: Bin): TrendBin {

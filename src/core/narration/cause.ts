@@ -1,17 +1,18 @@
-// What made an event happen, in a few words: "n1’s Prepare at 402.730". From the record alone: the world keeps no past records.
+// Describes the cause of an event, such as "n1's Prepare at 402.730". Uses only the event's own record, since the world stores no past
+// records.
 import { formatTime, nameOf, YOU, type EventNumber } from '../../base/units.ts';
 import type { TimerName } from '../../protocols/paxos/algorithm/effects.ts';
 import type { AnyRecord } from '../sim/events.ts';
 import type { Terms } from '../sim/terms.ts';
 import { clientOwn } from './wording.ts';
 
-/** The event that made it happen; null for inputs, and for timers and first commands that were set before the first event. */
+/** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
 export function causeOf(record: AnyRecord): EventNumber | null {
   const set = record.happening.kind === 'timer' || record.happening.kind === 'client';
   return record.cause === null || (set && record.cause === 0) ? null : record.cause;
 }
 
-/** '' where nothing inside the run caused it. */
+/** Returns '' if no event in the run caused this one. */
 export function causeText(record: AnyRecord, t: Terms): string {
   const { happening: h } = record;
   const cause = causeOf(record);

@@ -1,5 +1,5 @@
-// Events in words: one real example of each shape of sentence, from worlds that between them do everything that can happen, against a golden
-// file (REWRITE=1 rewrites it; a line is committed only if it can be read aloud and is true).
+// Compares one real example of each sentence pattern with a golden file. `REWRITE=1` regenerates the file; check that each line is accurate
+// and readable before committing it.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
@@ -27,8 +27,8 @@ const shapeOf = (d: DescribedEvent): string =>
     .replace(/\d+/g, '#')
     .replace(/(n#, )+n# and n#|n# and n#/g, 'nodes')}`;
 
-describe('events in words', () => {
-  it('are as the golden file has them: one example of each shape', () => {
+describe('event descriptions', () => {
+  it('match the golden file, with one example of each pattern', () => {
     const out: string[] = [];
     const seen = new Set<string>();
     for (const play of PLAYS) {
@@ -78,7 +78,7 @@ describe('events in words', () => {
     expect(inputs.size).toBe(28);
   });
 
-  it('are sentences: bounded, ended, without straight apostrophes, undefined things or doubled spaces', () => {
+  it('are well-formed sentences of bounded length', () => {
     const malformed: DescribedEvent[] = [];
     for (const play of PLAYS)
       perform(play, (record, world) => {
@@ -94,7 +94,7 @@ describe('events in words', () => {
     expect(malformed.slice(0, 3)).toEqual([]);
   });
 
-  it('say why a node that is asked to start an election does not', () => {
+  it('explain why a node ignores a request to start an election', () => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
     const record = world.apply(node('campaign', 4), 0);
@@ -125,7 +125,7 @@ describe('events in words', () => {
   });
 });
 
-describe('inputs as names of acts', () => {
+describe('input labels', () => {
   it.each<[Input, string]>([
     [node('crash', 1), 'Crash n1'],
     [node('restart', 1), 'Restart n1'],

@@ -1,6 +1,5 @@
-// The one place that words an event: its sentences, with the reason and the rules, for the event list, the screen reader, exports and
-// scenarios. The most telling is said first; what the event did besides follows in short sentences, bounded. Says nothing that the record
-// and the world just after it do not hold.
+// Describes an event in sentences, with its reason and rules, for the event list, screen readers, exports and scenarios. The most important
+// sentence comes first. Uses only the record and the world state after the event.
 import type { ProtocolName } from '../sim/config.ts';
 import type { AnyNote, AnyRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
@@ -19,13 +18,13 @@ import { isClient } from '../../base/units.ts';
 export { describeInput } from './say-input.ts';
 export { marksOf } from './marks.ts';
 
-/** Things said of one event, at most. */
+/** Maximum number of sentences per event. */
 const MAX_SAID = 5;
 
 const NARRATORS: Readonly<Record<ProtocolName, Narrator<AnyProtocol>>> = { 'multi-paxos': PAXOS_NARRATOR, raft: RAFT_NARRATOR };
 const narratorOf = (world: AnyWorld): Narrator<AnyProtocol> => NARRATORS[world.config.protocol];
 
-/** `world` is the world just after the event. */
+/** Describes an event. `world` is the state after the event. */
 export function describe(record: AnyRecord, world: AnyWorld): DescribedEvent {
   const said = allSaid({ record, world });
   const first = said[0]!;
@@ -47,13 +46,13 @@ export function describe(record: AnyRecord, world: AnyWorld): DescribedEvent {
 }
 
 function allSaid(c: Context<AnyProtocol>): Wording[] {
-  // A node whose write failed has forgotten what else it did.
+  // A node whose write failed loses the other effects of the event.
   const stopped = c.record.worldNotes.some((n) => n.kind === 'disk-full');
   const said = [...(stopped ? [] : sayNotes(c)), ...c.record.worldNotes.flatMap((n) => sayWorldNote(n, c) ?? [])];
   const happening = sayHappening(c.record.happening, c, narratorOf(c.world), said.length > 0);
   if (happening !== null) said.push(happening);
   if (said.length === 0) said.push(NOTHING_TO_SAY);
-  return said.sort((a, b) => b.weight - a.weight); // stable: equals in the order of happening
+  return said.sort((a, b) => b.weight - a.weight); // The sort is stable, so ties stay in chronological order.
 }
 
 const NOTHING_TO_SAY: Wording = {
@@ -64,7 +63,7 @@ const NOTHING_TO_SAY: Wording = {
   interest: 'routine',
 };
 
-// The actor is named until a sentence has it as its subject; then it is `it`, until a sentence has another one.
+// Joins the sentences. The actor becomes "it" if it was also the subject of the previous sentence.
 function textOf(said: readonly Wording[], record: AnyRecord): string {
   const named = byName(record.actor);
   const mayBeIt = record.actor !== 0 && !isClient(record.actor);
@@ -94,7 +93,7 @@ function sayNotes(c: Context<AnyProtocol>): Wording[] {
   }
   const said: Wording[] = [];
   for (const notes of groups.values()) {
-    if (c.record.noteActors !== null && !isRecovery(notes[0]!)) continue; // many nodes at once: only their return is told
+    if (c.record.noteActors !== null && !isRecovery(notes[0]!)) continue; // When many nodes act in one event, describe only their recovery.
     said.push(...[narratorOf(c.world).notes(notes, c) ?? []].flat());
   }
   return said;

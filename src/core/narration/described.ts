@@ -1,4 +1,4 @@
-// What the wording of an event yields: the form in which the event list, the screen reader, the exports and the scenarios get it.
+// An event description, as used by the event list, screen readers, exports and scenarios.
 import type { Address, EventNumber, Micros } from '../../base/units.ts';
 
 export interface DescribedEvent {
@@ -7,19 +7,19 @@ export interface DescribedEvent {
   readonly actor: Address;
   /** One sentence with its reason: "n2 promises 3.n1: 3.n1 > 2.n3." */
   readonly text: string;
-  /** Rule ids of SPEC.md that the event is an instance of: `['A1', 'D2']`. */
+  /** IDs of the SPEC.md rules that the event illustrates: `['A1', 'D2']`. */
   readonly rules: readonly string[];
-  /** The event that made it happen, and its short name ("n1's Prepare at 402.730"). */
+  /** Number of the causing event. `causeText` is its short description ("n1's Prepare at 402.730"). */
   readonly cause: EventNumber | null;
   readonly causeText: string;
-  /** Worth a person's attention: elections, crashes, gaps, choices, violations, a person's own acts. */
+  /** Importance to the user. Elections, crashes, gaps, chosen slots, violations and user actions rank above routine. */
   readonly interest: 'routine' | 'notable' | 'landmark';
-  /** For filters. */
+  /** Categories for filtering the event list. */
   readonly topics: readonly EventTopic[];
-  /** The command and the slot it is about: `c1#7` or '', and 0 where none. */
+  /** The command that the event concerns (`c1#7`), or ''. `slot` is 0 if there is none. */
   readonly command: string;
   readonly slot: number;
-  /** Nodes that came back from their disks; absent where none did. How, record by record, is told on request. */
+  /** Nodes that recovered from disk in this event, if any. The per-record details are fetched on demand. */
   readonly recovered?: readonly number[];
 }
 
@@ -41,7 +41,7 @@ export type EventTopic =
   | 'read'
   | 'violation';
 
-/** A mark on the timeline. */
+/** A marker on the timeline. */
 export interface TimelineMark {
   readonly event: EventNumber;
   readonly at: Micros;

@@ -1,4 +1,4 @@
-// Marks for the timeline: the few moments of a run that one looks for. A violation’s mark is made by whoever runs the checks.
+// Timeline markers for significant events. Violation markers are added by the code that runs the checks.
 import { joinWords } from '../../base/words.ts';
 import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
 import { nameOf } from '../../base/units.ts';
@@ -16,7 +16,7 @@ import { messageNamed } from './say-message.ts';
 import { recoveredNodes } from '../../protocols/paxos/presentation/say-recovery.ts';
 import { entryNamed, names, slotsNamed } from './wording.ts';
 
-/** The event’s marks, at most one of a kind. `world` is the world just after it. */
+/** Returns an event's markers, at most one per kind. `world` is the state after the event. */
 export function marksOf(record: AnyRecord, world: AnyWorld): TimelineMark[] {
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
@@ -51,7 +51,7 @@ function ofNotes(notes: readonly Note[], actor: number, t: Terms): [TimelineMark
   return found;
 }
 
-// Every node applies the entry: the node that knew it to be chosen first marks it.
+// Every node applies the entry, but only the node that first saw it chosen creates a marker.
 const isFirst = (notes: readonly Note[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
 
 function ofWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [TimelineMark['kind'], string][] {
@@ -73,7 +73,7 @@ function ofHappening(record: AnyRecord, refused: boolean): [TimelineMark['kind']
   return kind === null ? [] : [[kind, describeInput(h.input)]];
 }
 
-/** Null where the notes make the mark. */
+/** Marker kind for each input. Null if there is none, or the resulting notes produce it. */
 const INPUT_MARKS: Readonly<Record<Input['kind'], TimelineMark['kind'] | null>> = {
   set: 'input',
   'set-node-sync': 'input',

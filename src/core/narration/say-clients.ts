@@ -1,4 +1,4 @@
-// What clients do and are told, and what happens to disks and nodes from outside, in words: the world’s own notes.
+// Describes world notes: client requests and replies, and external events on nodes and disks.
 import { exactSpan, plural } from '../../base/words.ts';
 import { nameOf, YOU, type Address } from '../../base/units.ts';
 import { commandName, operationText, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
@@ -13,7 +13,7 @@ import { clientDoes, slotsNamed, type Context, type Wording } from './wording.ts
 
 type WorldNoteOf<K extends WorldNote<AnyProtocol>['kind']> = Extract<WorldNote<AnyProtocol>, { kind: K }>;
 
-/** One note of the world; null where another sentence tells it. */
+/** Returns null if another sentence already covers the note. */
 export function sayWorldNote(n: WorldNote<AnyProtocol>, c: Context<AnyProtocol>): Wording | null {
   switch (n.kind) {
     case 'invoke':
@@ -33,7 +33,7 @@ export function sayWorldNote(n: WorldNote<AnyProtocol>, c: Context<AnyProtocol>)
     case 'busy':
       return sayBusy(n, c);
     case 'truncated':
-      return null; // told with the note of the node
+      return null; // Described by the node's own `truncate` note.
     case 'disk-full':
       return sayDiskFull(n, c);
     case 'added':
@@ -88,7 +88,7 @@ function sayAnswered(n: WorldNoteOf<'answered'>, t: Terms): Wording {
 const staleText = (n: WorldNoteOf<'answered'>): string =>
   n.mode !== 'stale' ? '' : n.behind === 0 ? ', as far as that node knew' : `, at least ${plural(n.behind, 'slot')} ago`;
 
-/** What an operation returned, in words: `x=4 is done, version 3`. */
+/** Describes an operation's result: `x=4 is done, version 3`. */
 export function resultText(o: Operation, r: OperationResult): string {
   const what = operationText(o);
   switch (o.op) {
@@ -139,7 +139,7 @@ function sayCutTail(n: WorldNoteOf<'cut-tail'>): Wording {
   };
 }
 
-// Told only where nothing else is: a sync that begins is seen at the disk.
+// Describes the start of a sync only for a group commit timeout. Other syncs are visible in the disk view.
 function saySyncBegins(n: WorldNoteOf<'sync-begins'>, c: Context<AnyProtocol>): Wording | null {
   if (c.record.happening.kind !== 'group') return null;
   return {

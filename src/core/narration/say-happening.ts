@@ -1,4 +1,4 @@
-// What an event was, in words, where its notes do not tell it. The same for every protocol: a client's message, a loss, an input.
+// Describes an event's trigger, such as a client message, a loss or an input, if its notes do not. Protocol-independent.
 import { isClient, nameOf } from '../../base/units.ts';
 import { commandName } from '../../protocols/common/entry.ts';
 import type { AnyFlight, AnyMessage, Happening } from '../sim/events.ts';
@@ -8,7 +8,7 @@ import { sayInput } from './say-input.ts';
 import { aboutOf, messageNamed, topicOf, topicOfType } from './say-message.ts';
 import { routine, type Context, type Narrator, type Wording } from './wording.ts';
 
-/** `told`: the notes have sentences already. Null where nothing is to be added. */
+/** `hasSentences` is true if the notes already describe the event. Returns null if there is nothing to add. */
 export function sayHappening(
   h: Happening<AnyProtocol>,
   c: Context<AnyProtocol>,

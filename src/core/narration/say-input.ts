@@ -1,4 +1,3 @@
-// Inputs in words: what a person does, as the name of an act ("Crash n1") for undo and branches, and as the event it is ("n1 is paused.").
 import { assertNever } from '../../base/assert.ts';
 import { formatTime, nameOf, type NodeId } from '../../base/units.ts';
 import { exactSpan } from '../../base/words.ts';
@@ -15,7 +14,7 @@ import { messageNamed } from './say-message.ts';
 import { MODE_WORDS } from '../../protocols/paxos/presentation/say-reads.ts';
 import { names, type Context, type Wording } from './wording.ts';
 
-/** The act, as a person would call it: "Crash n1". Used for undo and as a branch’s name. */
+/** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
 export function describeInput(input: Input): string {
   switch (input.kind) {
     case 'set':
@@ -88,7 +87,7 @@ export function describeInput(input: Input): string {
 const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
 const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${MODE_WORDS[mode]})`);
 
-/** The input as an event: null where what it did is told by notes (a crash, a restart, a command, a candidacy). */
+/** Describes an applied input: "n1 is paused." Returns null if its notes describe it, as for a crash, restart, command or candidacy. */
 export function sayInput(input: Input, c: Context<AnyProtocol>): Wording | null {
   const text = inputHappened(input, c);
   if (text === null) return null;
@@ -216,7 +215,7 @@ function flightChanged(input: Exclude<FlightInput, { kind: 'drop' }>, c: Context
 
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(nameOf).join(' ')).join(' | ');
 
-/** A field’s value with its unit: `20 ms`, `1.5 %`, `on`. */
+/** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
 export function fieldValue(field: FieldName, value: number | string | boolean): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (typeof value === 'string') return value.replaceAll(',', ', ');

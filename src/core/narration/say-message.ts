@@ -1,4 +1,3 @@
-// A message in a few words: whose, what, and about which slot or command; and the topic it belongs to.
 import { nameOf, YOU, type Address } from '../../base/units.ts';
 import { commandName } from '../../protocols/common/entry.ts';
 import type { AnyMessage } from '../sim/events.ts';
@@ -7,11 +6,11 @@ import { entryIn, kindOf, slotOf, specOf, type AnyMessageType } from '../sim/mes
 import type { EventTopic } from './described.ts';
 import { commandOf, type Wording } from './wording.ts';
 
-/** `n1’s Accept (14, 2.n1, x=4)`. */
+/** Names a message with its sender: "n1's Accept (14, 2.n1, x=4)". */
 export const messageNamed = (m: AnyMessage, sender: Address): string =>
   `${sender === YOU ? 'Your' : `${nameOf(sender)}’s`} ${specOf(m).name?.(m) ?? m.type}`;
 
-/** The slot and the command that the message is about. */
+/** Returns the slot and command that a message refers to. */
 export function aboutOf(m: AnyMessage): Partial<Wording> {
   if ('session' in m) return { command: commandName(m.session, m.sequence) };
   const entry = entryIn(m);
@@ -20,6 +19,6 @@ export function aboutOf(m: AnyMessage): Partial<Wording> {
 
 const topicOfKind = (kind: MessageKind): EventTopic => (kind === 'lease' ? 'read' : kind);
 
-/** Where filters look for it. */
+/** Returns the event-list filter topic of a message. */
 export const topicOf = (m: AnyMessage): EventTopic => topicOfKind(kindOf(m));
 export const topicOfType = (type: AnyMessageType): EventTopic => topicOfKind(specOf({ type }).kind);

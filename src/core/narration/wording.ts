@@ -1,5 +1,4 @@
-// What all wording shares: names, times, lists, and the shape of one thing said about an event. Bounded: a list of any length becomes a
-// few words. Typographic apostrophes throughout.
+// Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
 import { joinWords } from '../../base/words.ts';
 import type { Address, ClientId, EventNumber, Slot } from '../../base/units.ts';
 import { grouped, nameOf, YOU } from '../../base/units.ts';
@@ -11,32 +10,32 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 import type { DescribedEvent, EventTopic } from './described.ts';
 
-/** What a sentence is made from. */
+/** The event being described. */
 export interface Context<P extends AnyProtocol = MultiPaxos> {
   readonly record: EventRecord<P>;
-  /** Just after the event. */
+  /** The world state after the event. */
   readonly world: World<P>;
 }
 
-/** M1, R1: whether the event’s node is a member in the slot, so that its own vote counts there. A leader that was removed is none (M6). */
+/** True if the acting node is a member for the slot, so that its own vote counts (M1, R1). A removed leader is not (M6). */
 export function countsIn(c: Context, slot: Slot): boolean {
   const node = c.world.nodes[c.record.actor - 1]?.node;
   return node === undefined || governing(node, slot).members.includes(node.id);
 }
 
-/** How a sentence names its subject: by name in the first sentence, by pronoun after it. */
+/** The grammatical forms of a sentence's subject, as either a name or a pronoun. */
 export interface Subject {
-  /** `n3` or `It`, at the start of a sentence. */
+  /** At the start of a sentence: `n3` or `It`. */
   readonly start: string;
-  /** `n3` or `it`, within one. */
+  /** Within a sentence: `n3` or `it`. */
   readonly inner: string;
-  /** `n3’s` or `Its`. */
+  /** Possessive: `n3's` or `Its`. */
   readonly own: string;
 }
 
-/** One thing said about an event. */
+/** One sentence of an event description, with its metadata. */
 export interface Wording {
-  /** The heaviest is said first. */
+  /** Sentences are ordered by descending weight. */
   readonly weight: number;
   readonly text: (s: Subject) => string;
   readonly rules: readonly string[];
@@ -49,20 +48,20 @@ export interface Wording {
 export const byName = (actor: Address): Subject => ({ start: nameOf(actor), inner: nameOf(actor), own: `${nameOf(actor)}’s` });
 export const BY_PRONOUN: Subject = { start: 'It', inner: 'it', own: 'Its' };
 
-/** A client as the subject of a verb: `c1 sends`, `You send`. */
+/** Formats a client and a verb in agreement: `c1 sends` or `You send`. */
 export const clientDoes = (client: ClientId, does: string, youDo: string): string =>
   client === YOU ? `You ${youDo}` : `${nameOf(client)} ${does}`;
 
-/** `c1’s`, `your`. */
+/** Formats a client's possessive: `c1's` or `your`. */
 export const clientOwn = (client: ClientId): string => (client === YOU ? 'your' : `${nameOf(client)}’s`);
 
-/** `event 1,203`. */
+/** Formats an event number: `event 1,203`. */
 export const eventName = (n: EventNumber): string => `event ${grouped(n)}`;
 
-/** `n2, n3 and n4`; up to nine nodes are named. */
+/** Formats a sorted list of up to nine nodes: `n2, n3 and n4`. */
 export const names = (nodes: readonly Address[]): string => joinWords([...nodes].sort((a, b) => a - b).map(nameOf), 9);
 
-/** `slot 14`, `slots 13 and 15`, `slots 13–20`. */
+/** Formats slot numbers: `slot 14`, `slots 13 and 15`, `slots 13–20`. */
 export const slotsNamed = (slots: readonly Slot[]): string => `${slots.length === 1 ? 'slot' : 'slots'} ${ranges(slots)}`;
 
 function ranges(slots: readonly Slot[]): string {
@@ -79,17 +78,17 @@ function ranges(slots: readonly Slot[]): string {
   );
 }
 
-/** As the subject of a sentence: `x=4`, `a no-op`. */
+/** Formats an entry for use in a sentence: `x=4` or `a no-op`. */
 export const entryNamed = (entry: Entry): string => (entry.type === 'noop' ? 'a no-op' : entryText(entry));
 
-/** The command of an entry: its only one, or the first of a batch; '' where it has none. */
+/** Returns the name of an entry's first command, or '' if it has none. */
 export function commandOf(entry: Entry): string {
   if (entry.type !== 'commands') return '';
   const first = entry.commands[0]!;
   return commandName(first.session, first.sequence);
 }
 
-/** `first`, `second`, … `9th`. */
+/** Formats an ordinal: words up to `sixth`, then `7th` and so on. */
 export const ordinal = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
 
 export const routine = (
@@ -106,14 +105,14 @@ export const routine = (
   ...more,
 });
 
-/** How a protocol tells what its nodes do. What clients, disks, the network and people do is told the same way for all. */
+/** Describes the node events of one protocol. Client, disk, network and user events are described by shared code. */
 export interface Narrator<P extends AnyProtocol> {
-  /** The notes of one kind that an event has. */
+  /** Describes all notes of one kind from an event. */
   notes(notes: readonly P['note'][], c: Context<P>): Wording | readonly Wording[] | null;
-  /** These three tell an event that has no notes. */
+  /** `delivered`, `sync` and `timer` describe events that have no notes. */
   delivered(flight: Flight<P>, c: Context<P>): Wording;
   sync(h: Extract<Happening, { kind: 'sync' }>, c: Context<P>): Wording;
   timer(h: Extract<Happening<P>, { kind: 'timer' }>, c: Context<P>): Wording;
-  /** Its own rules for one of Multi-Paxos that a shared sentence quotes. */
+  /** Maps a Multi-Paxos rule ID cited by a shared sentence to this protocol's rule IDs. */
   rulesFor(code: string): readonly string[];
 }

@@ -1,4 +1,5 @@
-// Whatever stands in a text, its reader gives what it says or one sentence, and soon. The texts are made of the language’s own words, so that they get far.
+// Fuzzes the parsers: each must return a value or a one-sentence error. Inputs use the language's own keywords so that they get deep into
+// the parser.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../base/result.ts';
@@ -11,7 +12,7 @@ import { WORLDS } from './worlds.ts';
 const WORDS = [...new Set(WORLDS.flatMap((w) => w.text.split(/\s+/))), 'goal', 'from', 'by', 'holds', 'voted', 'promised', '3.n1,'];
 const word = fc.oneof({ weight: 9, arbitrary: fc.constantFrom(...WORDS) }, { weight: 1, arbitrary: fc.string({ maxLength: 6 }) });
 const line = fc.array(word, { maxLength: 7 }).map((words) => words.join(' '));
-/** A ready world with some lines put in, and others left out. */
+/** A built-in scenario with random lines inserted and removed. */
 const text = fc
   .tuple(fc.constantFrom(...WORLDS), fc.array(fc.tuple(fc.nat(20), fc.nat(2), line), { maxLength: 4 }))
   .map(([world, changes]) => {
@@ -26,8 +27,8 @@ const READERS: readonly (readonly [string, fc.Arbitrary<string>, (text: string) 
   ['a condition', line, parseCondition],
 ];
 
-describe('any text', () => {
-  it.each(READERS)('read as %s', (_, texts, read) => {
+describe('arbitrary text', () => {
+  it.each(READERS)('parses as %s or yields a one-sentence error', (_, texts, read) => {
     fc.assert(
       fc.property(texts, (t) => {
         const found = read(cleanText(t));

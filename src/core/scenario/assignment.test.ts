@@ -1,4 +1,3 @@
-// Assignments and challenges as texts, goals as sentences, and the conditions that only goals need.
 import { describe, expect, it } from 'vitest';
 import { assignmentIn, printAssignment } from './assignment.ts';
 import { isChallenge, readChallenge } from './challenge.ts';
@@ -11,15 +10,15 @@ const said = (goal: string): string => {
 };
 
 describe('an assignment in a bookmark’s text', () => {
-  it('is read as it was written', () => {
+  it('round-trips through printing and parsing', () => {
     const assignment = { question: 'Why?\n\nExplain.', goals: ['no-op 8', 'chosen 9 x=4 in fact'], by: 2_500_000 };
     expect(assignmentIn(printAssignment(assignment))).toEqual(assignment);
   });
-  it('is none where no line is a goal', () => {
+  it('is null if the text has no goal line', () => {
     for (const text of ['', 'What will the next leader propose?', 'goal of this step: see the gap', 'goals\ngoal', 'by 3s'])
       expect(assignmentIn(text), text).toBeNull();
   });
-  it('leaves lines that only look like one in the question', () => {
+  it('keeps invalid goal and deadline lines as part of the question', () => {
     expect(assignmentIn('by 3s\ngoal is reached\ngoal leader n3')).toEqual({
       question: 'by 3s\ngoal is reached',
       goals: ['leader n3'],
@@ -29,7 +28,7 @@ describe('an assignment in a bookmark’s text', () => {
 });
 
 describe('a challenge', () => {
-  it('has its scenario below, in a ready world, or in another file', () => {
+  it('starts from an inline scenario, a built-in scenario or another file', () => {
     const text = 'title Mine\nquestion Why?\n# nobody reads this\ngoal leader n3\nby 2s\nfrom below\ncluster 3\ngoal is not read here\n';
     expect(isChallenge(text)).toBe(true);
     expect(readChallenge(text, 'c')).toMatchObject({
@@ -45,7 +44,7 @@ describe('a challenge', () => {
     expect(readChallenge('from world:calm\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'world', id: 'calm' } } });
     expect(readChallenge('from a b.txt\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'file', name: 'a b.txt' } } });
   });
-  it('is refused with its line', () => {
+  it('is rejected with the line number of the error', () => {
     for (const [text, why] of [
       ['from world:calm\ngoal unicorn', /^c, line 2: .*unicorn/],
       ['points 7', /^c, line 1: found points 7/],

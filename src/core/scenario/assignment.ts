@@ -1,5 +1,5 @@
-// An assignment: a question and goals, at a moment of a run. It stands in the run itself, as the text of a bookmark at that moment: the question,
-// then lines as a challenge has them. So it goes wherever the run goes: into files, links and the browser's storage.
+// An assignment is a question and goals attached to a point in a run. It is stored as bookmark text (the question, then `goal` and `by`
+// lines), so it travels with the run in files, links and browser storage.
 import type { TraceFile } from '../trace/version.ts';
 import type { Micros } from '../../base/units.ts';
 import { parseCondition } from './condition.ts';
@@ -7,13 +7,13 @@ import { printMicros, readMicros } from './words.ts';
 
 export interface Assignment {
   readonly question: string;
-  /** Conditions; each must hold at some moment after the assignment's own. */
+  /** Conditions that must each hold at some point after the assignment starts. */
   readonly goals: readonly string[];
-  /** The virtual time by which they must; null: any. */
+  /** Deadline for the goals in virtual time, or null for none. */
   readonly by: Micros | null;
 }
 
-/** What a bookmark's text says, or null where it has no goals: then it is a text like any other. */
+/** Parses a bookmark's text as an assignment. Returns null if it has no goals. */
 export function assignmentIn(text: string): Assignment | null {
   const question: string[] = [];
   const goals: string[] = [];

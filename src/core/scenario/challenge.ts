@@ -1,5 +1,5 @@
-// A challenge as a text: from where runs must start, what is asked, and which goals must be reached. Ready assignments are written so, and so are the
-// files that teachers write by hand. Where it starts may stand in another file; whoever reads it finds that.
+// Parses a challenge: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the starting
+// point is another file, the caller loads it.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import type { Assignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
@@ -11,21 +11,21 @@ export interface ChallengeText extends Assignment {
   /** The engine that the `engine` line names, or null. */
   readonly engine: number | null;
   readonly from: Origin;
-  /** The line that says so. */
+  /** Line number of the `from` line. */
   readonly fromLine: number;
 }
 
 export type Origin =
   | { readonly kind: 'world'; readonly id: string }
   | { readonly kind: 'file'; readonly name: string }
-  /** The text that follows in the same file: a scenario, or a saved run. */
+  /** The rest of the same file, which holds a scenario or a saved run. */
   | { readonly kind: 'below'; readonly text: string };
 
-/** Whether a text is meant as a challenge, and not as a scenario, whose first line may be a title as well. */
+/** Distinguishes a challenge from a scenario, since both may start with a `title` line. */
 export const isChallenge = (text: string): boolean =>
   /^[^\S\r\n]*from +\S/m.test(text) && /^[^\S\r\n]*goal +\S/m.test(text) && !/^\s*\{/.test(text);
 
-/** `name`: how a refusal calls the text. */
+/** Parses a challenge. `name` identifies the text in error messages. */
 export function readChallenge(text: string, name: string): Result<ChallengeText> {
   const lines = text.split('\n');
   const question: string[] = [];

@@ -1,4 +1,3 @@
-// Texts as other programs leave them mean what they meant, and what a person wrote stays.
 import { describe, expect, it } from 'vitest';
 import { cleanText } from './clean-text.ts';
 import { readScenario } from './scenario-json.ts';
@@ -18,7 +17,7 @@ describe('a scenario or a challenge', () => {
     expect(cleanText(found)).toBe(plain);
   });
 
-  it('keeps what a person wrote: titles, comments, values', () => {
+  it('preserves titles, comments and values', () => {
     for (const text of [
       'title Slots 1\u20139: \u201cgaps\u201d\u00a0– why?',
       'command x=\u001b[31m',
@@ -29,7 +28,7 @@ describe('a scenario or a challenge', () => {
       expect(cleanText(text)).toBe(text);
   });
 
-  it('leaves every ready world as it is', () => {
+  it('leaves every built-in scenario unchanged', () => {
     for (const { text } of WORLDS) expect(cleanText(text)).toBe(text);
   });
 });
@@ -37,17 +36,17 @@ describe('a scenario or a challenge', () => {
 describe('JSON', () => {
   const TRACE = '{"format":"synod-trace","title":"A \u201cgap\u201d\u00a0\u2013\u2028 \\"why\\" \\\\"}\n{"type":"end"}\n';
 
-  it('is the same, whatever ends its lines; strings keep every character', () => {
+  it('has its line endings normalized and its strings preserved', () => {
     expect(cleanText(TRACE)).toBe(TRACE);
     for (const end of ['\r\n', '\r', '\n\n', '\u2028', '\n\u00a0\n'])
       expect(cleanText(`\ufeff${TRACE.replaceAll('\n', end)}${end}`)).toBe(TRACE);
   });
 
-  it('may stand in a block of code', () => {
+  it('may be wrapped in a Markdown code fence', () => {
     expect(cleanText(`\`\`\`json\n${TRACE}\`\`\`\n`)).toBe(TRACE);
   });
 
-  it('may have the quotes and the spaces of a word processor around its strings', () => {
+  it('may have word-processor quotes and spaces around its strings', () => {
     const typed =
       '{\n\u00a0\u00a0\u201cformat\u201d: \u201csynod-scenario\u201d,\n\u201cversion\u201d: 1, \u201esteps\u201c: [{\u201crunMicros\u201d: 5}]}';
     expect(readScenario(cleanText(typed))).toMatchObject({ ok: true, value: { blocks: [{ source: ['run 5us'] }] } });

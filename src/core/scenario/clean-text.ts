@@ -1,35 +1,38 @@
-// The plain characters that a language means, where another program has put its own: Word, mail and learning platforms change line ends, spaces,
-// dashes, quotes and the first letter of a line. For scenarios, challenges and traces alike. What a person wrote as content (titles, notes, values) stays.
+// Undoes the changes that word processors, email and learning platforms make to scenarios, challenges and traces: line endings, spaces,
+// dashes, quotes and capitalization. User content (titles, notes, values) is preserved.
 import type { HeadName } from './directive.ts';
 
-/** The text with plain characters, wherever they are not content. A plain text comes back as it is. */
+/** Normalizes the syntax characters of imported text. Clean text is returned unchanged. */
 export function cleanText(given: string): string {
   const found = withoutColours(given);
   const text = FENCE.test(found) ? found.replace(FENCE, '$1').replace(FENCE_END, '$1') : found;
   return /^[\s\u200b]*\{/.test(text) ? plainJson(text) : plainLines(text);
 }
 
-/** Output saved from a terminal has colour codes. Where no line starts with one, they may be part of a value. */
+/**
+ * Saved terminal output has ANSI color codes. They are stripped only if a line starts with one, since they could otherwise be part of a
+ * value.
+ */
 const ESCAPE = '\u001b';
 const COLOUR = new RegExp(`${ESCAPE}\\[[\\d;]*[mK]`, 'g');
 const STARTS_COLOURED = new RegExp(`^${COLOUR.source}`, 'm');
 
 export const withoutColours = (text: string): string => (STARTS_COLOURED.test(text) ? text.replace(COLOUR, '') : text);
 
-/** Copied from a forum or a chat, a text may have the marks of a code block around it. Its lines keep their numbers. */
+/** Text copied from a forum or chat may be wrapped in a code fence. Removing it preserves line numbers. */
 const FENCE = /^(\s*)```[\w-]*[ \t]*(?=[\r\n])/;
 const FENCE_END = /([\r\n])```\s*$/;
 
-/** What ends a line in texts of other programs. */
+/** Matches line terminators other than LF. */
 export const LINE_ENDS = /\r\n?|[\v\f\u0085\u2028\u2029]/g;
 const INVISIBLE = /[\u00ad\u200b-\u200f\u2060]/g;
 const DASHES = /[\u2010-\u2015\u2212]/g;
-/** What Word makes of an arrow: a character of its font Wingdings. */
+/** Word autocorrects an arrow to this Wingdings character. */
 const WORD_ARROW = '\uf0e0';
 
-// Scenarios and challenges. Lines keep their numbers.
+// Scenarios and challenges. Line numbers are preserved.
 
-/** Lines whose rest is content: what a person reads, and the name of a file. */
+/** Keywords followed by free text or a file name, which must not be normalized. */
 const CONTENT: Readonly<Record<Exclude<HeadName, 'engine'> | 'question' | 'from', true>> = {
   title: true,
   about: true,
@@ -53,26 +56,26 @@ function plainLine(line: string): string {
 
 const plainWord = (word: string): string => word.replace(INVISIBLE, '').replace(DASHES, '-').replace(WORD_ARROW, '->');
 
-/** Of `x=4`, the value is content. */
+/** Normalizes only the part before `=`, since the value in `x=4` is user content. */
 function plainName(word: string): string {
   const end = word.indexOf('=');
   return end < 0 ? plainWord(word) : `${plainWord(word.slice(0, end))}${word.slice(end)}`;
 }
 
-// Traces, and scenarios in JSON. Content stands in strings. Blank lines go, since a trace counts its lines.
+// Normalizes a trace or JSON scenario outside its strings. Blank lines are removed, because a trace records its line count.
 
 function plainJson(text: string): string {
   const json = text
     .replace(/^[\s\u200b]+/, '')
-    .replace(/\r\n?/g, '\n') // never within a string
+    .replace(/\r\n?/g, '\n') // A raw CR cannot occur inside a JSON string.
     .trimEnd();
   return `${ODD.test(json) ? outsideStrings(json, plainPiece) : json}\n`;
 }
 
-/** Without one of these, a long trace need not be taken to pieces. */
+/** Fast check for characters that need normalizing, so that a clean trace is not split into pieces. */
 const ODD = /[^\S \t\n]|[“”„\u0085\u00ad\u200b-\u200f\u2060]|\n\s*\n/;
 
-/** Typographic quotes around a string, and all white space that JSON does not know. */
+/** Matches a string in typographic quotes, or whitespace that JSON does not allow. */
 const TYPOGRAPHIC = /[“”„]([^“”„"]*)[“”]|[^\S \t\n]|[\u00ad\u200b-\u200f\u2060]/g;
 
 const plainPiece = (piece: string): string =>

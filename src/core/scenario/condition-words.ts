@@ -1,4 +1,4 @@
-// Conditions as words: read from a text, and printed as one would write them. The words are documented in docs/reference/scenarios.md, Conditions.
+// Parser and printer for conditions. The syntax is documented in docs/reference/scenarios.md, Conditions.
 import { assertNever } from '../../base/assert.ts';
 import { nearestWord } from '../../base/nearest.ts';
 import type { Result } from '../../base/result.ts';
@@ -10,7 +10,7 @@ import { OCCURRENCES, type Occurrence, type OccurrenceName } from './occurrences
 import { printPattern, takePattern } from './pattern.ts';
 import { attempt, NO_OP, readBallot, takeMemberSets, takeOperation, takeOperationTextIf, unfit, Words } from './words.ts';
 
-/** `gap 14`, `applied 14 everywhere`, `leader n3 and open 3`. `nodes`: how many the cluster has, where known. */
+/** Parses a condition such as `gap 14` or `leader n3 and open 3`. `nodes` is the cluster size, if known. */
 export function parseCondition(text: string, nodes?: number): Result<Condition> {
   return attempt(`“${text.trim()}”`, () => {
     const words = new Words(text, nodes);
@@ -20,7 +20,7 @@ export function parseCondition(text: string, nodes?: number): Result<Condition> 
   });
 }
 
-/** Reads a condition; stops before a word that cannot belong to it. `and` binds tighter than `or`. */
+/** Consumes a condition, stopping at the first word that cannot be part of it. `and` binds tighter than `or`. */
 export function takeCondition(words: Words): Condition {
   return takeJoined(words, 'or', 'any', () => takeJoined(words, 'and', 'all', () => takeOne(words)));
 }
@@ -34,13 +34,13 @@ function takeJoined(words: Words, joint: string, kind: 'all' | 'any', take: () =
 const STATES =
   'leader, no leader, ballot, candidate, promised, voted, synced, chosen, applied, no-op, gap, open, in flight, unsynced, up, crashed, paused, damaged, torn, acknowledged, unknown, checkpoint, truncated, configuration, member, learner, removed, lease, full, event or violation';
 
-/** What could stand there: what was perhaps meant, or otherwise all of it. */
+/** Returns the "expected" part of an error message: the closest keyword, or the full list. */
 function wanted(found: string): string {
   const near = nearestWord(found, [...STATES.split(/, | or /), ...Object.keys(OCCURRENCES)]);
   return near === null ? `a condition: ${STATES}, or a moment: ${Object.keys(OCCURRENCES).join(', ')}` : `a condition, perhaps “${near}”`;
 }
 
-/** Raft's words for the same conditions. */
+/** Raft aliases for condition keywords. */
 const RAFT_NAMES: ReadonlyMap<string, string> = new Map([
   ['committed', 'chosen'],
   ['stored', 'voted'],
@@ -128,14 +128,14 @@ function takeOne(words: Words): Condition {
 
 const isJoint = (word: string): boolean => word === 'and' || word === 'or' || word === 'within';
 
-// `voted 14 3.n1 x=4 on n2`.
+// Parses the arguments of `voted 14 3.n1 x=4 on n2`.
 function takeVoted(words: Words, synced: boolean): Condition {
   const slot = words.slot();
   const ballot = readBallot(words.peek() ?? '') === null ? null : words.ballot();
   return { kind: 'voted', slot, ballot, content: takeContent(words), where: takeWhere(words), synced };
 }
 
-/** `x=4`, `del x` or `no-op`, where one comes next. */
+/** Consumes an optional entry: `x=4`, `del x` or `no-op`. */
 function takeContent(words: Words): string | null {
   const next = words.peek();
   if (next === undefined || isJoint(next) || ['everywhere', 'on', 'in'].includes(next)) return null;
@@ -147,14 +147,15 @@ function takeWhere(words: Words): Where {
   return words.takeIf('on') ? words.node() : 'somewhere';
 }
 
-// `n1 50`, `50 on n1`, `50 everywhere`, `50`.
+// Accepts `n1 50`, `50 on n1`, `50 everywhere` or `50`.
 function takeNodeAndSlot(words: Words): { readonly slot: Slot; readonly where: Where } {
   const node = words.nodeIf();
   const slot = words.slot();
   return { slot, where: node ?? takeWhere(words) };
 }
 
-// `configuration {n1 n2 n4} governs [where]`; without braces the moment at which one is applied, of a slot or a node.
+// Parses `configuration {n1 n2 n4} governs [where]`. Without braces, it matches the event that applies a configuration, optionally for a
+// slot or node.
 function takeConfiguration(words: Words): Condition {
   if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: takeMoment(words, 'configuration') };
   const members = takeMemberSets(words, 1)[0]!;
@@ -162,7 +163,7 @@ function takeConfiguration(words: Words): Condition {
   return { kind: 'governs', members, where: takeWhere(words) };
 }
 
-// With a slot a state, without one the moment at which any no-op is chosen.
+// With a slot, this is a state condition. Without one, it matches the event in which any no-op is chosen.
 function takeNoop(words: Words): Condition {
   const slot = words.slotIf();
   return slot === null
@@ -177,7 +178,7 @@ function takeOpen(words: Words): Condition {
 }
 
 function takeAcknowledged(words: Words): Condition {
-  // Without a key, `del` stands for any delete.
+  // Without a key, `del` matches any delete.
   const isLastWord = words.peek(1) === undefined || isJoint(words.peek(1)!);
   const operation = isLastWord && words.takeIf('del') ? 'del' : takeOperationTextIf(words);
   if (operation !== null) return { kind: 'acknowledged-operation', operation };
@@ -193,7 +194,7 @@ function takeMoment(words: Words, name: OccurrenceName): Occurrence {
   return { name, who, slot, pattern: null };
 }
 
-/** The condition as one would write it. */
+/** Formats a condition in the syntax that `parseCondition` accepts. */
 export function printCondition(c: Condition): string {
   const node = (n: Address | null): string => (n === null ? '' : ` ${nameOf(n)}`);
   const where = (w: Where): string => (w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${nameOf(w)}`);

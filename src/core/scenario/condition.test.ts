@@ -1,4 +1,3 @@
-// Conditions: each can be read and printed back, and holds when and only when it should.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
@@ -19,7 +18,7 @@ function until(world: World, text: string): number {
   throw new Error(`${text} did not come`);
 }
 
-describe('reading', () => {
+describe('parsing and printing', () => {
   it.each([
     'leader',
     'leader n3',
@@ -105,14 +104,14 @@ describe('reading', () => {
     ['gap 14 within', '“within”; expected the end of the line'],
     ['happy', '“happy”; expected a condition: leader'],
     ['applied 3 and leder n3', '“leder”; expected a condition, perhaps “leader”'],
-  ])('refuses “%s” in words', (text, says) => {
+  ])('rejects “%s” with a descriptive error', (text, says) => {
     const c = parseCondition(text, 5);
     expect(c.ok ? '' : c.error).toContain(says);
   });
 });
 
-describe('holding', () => {
-  it('states hold as long as they are so, moments once', () => {
+describe('evaluation', () => {
+  it('state conditions hold while true, and event conditions hold only at their event', () => {
     const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 3, thinkMicros: 0 } });
     expect(holds(read('no leader'), null, w)).toBe(true);
     until(w, 'election');
@@ -127,7 +126,7 @@ describe('holding', () => {
     expect(holds(read('leader and chosen 1 or violation'), null, w)).toBe(true);
   });
 
-  it('what a slot holds, and the ballot of a vote, can be named', () => {
+  it("can match a slot's entry and a vote's ballot", () => {
     const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     until(w, 'leader');
     w.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, w.now);
@@ -140,7 +139,7 @@ describe('holding', () => {
       expect(holds(read(not), null, w), not).toBe(false);
   });
 
-  it('a gap is a slot not known chosen below one that is', () => {
+  it('a gap is a slot not known to be chosen below a chosen slot', () => {
     const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 4, thinkMicros: 0, lossPpm: 200_000 } });
     until(w, 'gap');
     const n = w.nodes.find((x) => holds({ kind: 'gap', slot: x.node.commitIndex + 1, where: x.id }, null, w))!;

@@ -1,6 +1,6 @@
-// Conditions: what a scenario, a lesson or a person waits for, as data, and whether it is so just after an event (docs/reference/scenarios.md, Conditions).
-// A *state* holds for as long as it is so; a *moment* holds just after the event that brought it. Conditions look at everything, disks of
-// all nodes included: they stand outside the protocol. Reading and printing: condition-words.ts.
+// Predicates that scenarios, lessons and users wait for, evaluated after each event (docs/reference/scenarios.md, Conditions). A state
+// condition holds as long as it is true; an occurrence holds only right after the event that caused it. Conditions are outside the protocol
+// and can inspect everything, including every node's disk.
 import { assertNever } from '../../base/assert.ts';
 import type { Address, EventNumber, NodeId, Slot } from '../../base/units.ts';
 import { sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
@@ -19,10 +19,10 @@ import { NO_OP } from './words.ts';
 
 export { parseCondition, printCondition } from './condition-words.ts';
 
-/** Where something must be so: at some node that is up, at every one, or at this one. */
+/** The nodes that must satisfy a condition: any live node, all live nodes, or a specific node. */
 export type Where = 'somewhere' | 'everywhere' | NodeId;
 
-/** What a slot holds: a command as printed (`x=4`), alone or in a batch; `NO_OP`; null: anything. */
+/** Required slot content: a printed command (`x=4`), alone or in a batch, or `NO_OP`. Null matches any entry. */
 interface Held {
   readonly content: string | null;
 }
@@ -32,7 +32,7 @@ export type Condition =
   | { readonly kind: 'no-leader' }
   | { readonly kind: 'candidate'; readonly node: NodeId | null }
   | { readonly kind: 'promised'; readonly ballot: Ballot; readonly where: Where }
-  /** A vote in the slot: in memory at least, `synced`: on disk. Null: in any ballot. */
+  /** A node has voted in the slot. `synced` requires the vote to be on disk. A null `ballot` matches any ballot. */
   | (Held & {
       readonly kind: 'voted';
       readonly slot: Slot;
@@ -40,44 +40,44 @@ export type Condition =
       readonly synced: boolean;
       readonly ballot: Ballot | null;
     })
-  /** Known chosen. */
+  /** A node knows that the slot is chosen. */
   | (Held & { readonly kind: 'chosen'; readonly slot: Slot; readonly where: Where })
-  /** Chosen by the votes on disks, whoever knows it. */
+  /** The votes on disk make the slot chosen, even if no node knows it. */
   | (Held & { readonly kind: 'chosen-in-fact'; readonly slot: Slot })
   | { readonly kind: 'applied'; readonly slot: Slot; readonly where: Where }
   | { readonly kind: 'no-op'; readonly slot: Slot }
   | { readonly kind: 'gap'; readonly slot: Slot | null; readonly where: Where }
-  /** A leader has at least this many slots open. */
+  /** A leader has at least this many open slots. */
   | { readonly kind: 'open'; readonly slots: number }
   | { readonly kind: 'in-flight'; readonly count: number; readonly pattern: Pattern }
   | { readonly kind: 'unsynced'; readonly node: NodeId | null }
   | { readonly kind: 'all-synced'; readonly node: NodeId | null }
-  /** The last row of its disk is torn. */
+  /** The last row on the node's disk is torn. */
   | { readonly kind: 'torn'; readonly node: NodeId }
   | { readonly kind: 'status'; readonly node: NodeId; readonly status: AnyNode['status'] }
-  /** Answers that clients have had, by number or of one operation. */
+  /** Clients have received at least `count` replies, or the reply to a specific operation. */
   | { readonly kind: 'acknowledged'; readonly count: number }
   | { readonly kind: 'acknowledged-operation'; readonly operation: string }
   | { readonly kind: 'unknown-outcome'; readonly client: Address | null }
-  /** Its newest durable checkpoint is at this index or later. */
+  /** The node's newest durable checkpoint is at this index or later. */
   | { readonly kind: 'checkpoint'; readonly slot: Slot; readonly where: Where }
-  /** Its log is cut up to this slot. */
+  /** The node's log is truncated up to this slot. */
   | { readonly kind: 'truncated'; readonly slot: Slot; readonly where: Where }
-  /** Exactly these are the members of its newest configuration, and that governs its next slot. */
+  /** The node's newest configuration has exactly these members and governs its next slot. */
   | { readonly kind: 'governs'; readonly members: readonly NodeId[]; readonly where: Where }
-  /** It is a member of a configuration in force, by its own account; a learner: not yet; removed: no more. */
+  /** The node's own view of its membership: member of an active configuration, learner, or removed. */
   | { readonly kind: 'membership'; readonly node: NodeId; readonly is: Membership }
-  /** It may answer reads alone. */
+  /** The node holds a lease and may serve reads locally. */
   | { readonly kind: 'lease'; readonly node: NodeId | null }
   | { readonly kind: 'disk-is-full'; readonly node: NodeId }
   | { readonly kind: 'violation'; readonly invariant: string | null }
-  /** So many events have happened. */
+  /** At least this many events have been executed. */
   | { readonly kind: 'events'; readonly events: EventNumber }
   | { readonly kind: 'moment'; readonly moment: Occurrence }
   | { readonly kind: 'all'; readonly of: readonly Condition[] }
   | { readonly kind: 'any'; readonly of: readonly Condition[] };
 
-/** Whether the condition holds after `record`, with the world as that event left it. `record` null: no event to look at, so no moment holds. */
+/** Evaluates the condition on the world right after the event `record`. If `record` is null, no occurrence condition holds. */
 export function holds(c: Condition, record: AnyRecord | null, world: AnyWorld, violation: Violation | null = null): boolean {
   const read = readerOf(world);
   switch (c.kind) {
@@ -124,7 +124,7 @@ export function holds(c: Condition, record: AnyRecord | null, world: AnyWorld, v
     case 'acknowledged':
       return world.sessions.reduce((sum, s) => sum + s.acknowledged, 0) >= c.count;
     case 'acknowledged-operation':
-      // The first words are enough: `x=4` also matches `x=4 if v2`.
+      // Match by word prefix: `x=4` also matches `x=4 if v2`.
       return world.sessions.some((s) => s.last !== null && `${printOperation(s.last.operation)} `.startsWith(`${c.operation} `));
     case 'unknown-outcome':
       return world.sessions.some((s) => s.state === 'unknown' && (c.client ?? s.client) === s.client);
@@ -173,7 +173,7 @@ function votesOf(
   return vote === undefined ? [] : [vote];
 }
 
-// What a checkpoint covers is chosen, and nobody can say what it was.
+// Slots covered by a checkpoint are chosen, but their content is no longer known.
 function isKnownChosen(read: Reader<AnyProtocol>, { node }: AnyNode, c: Held & { readonly slot: Slot }): boolean {
   const entry = read.chosen(node, c.slot);
   return entry === undefined ? c.content === null && c.slot <= node.commitIndex : holdsContent(entry, c);
@@ -185,7 +185,7 @@ function holdsContent(entry: Entry, { content }: Held): boolean {
   return entry.type === 'noop' && content === NO_OP;
 }
 
-// A slot that the node does not know to be chosen, below one that it does.
+// A gap is a slot that the node does not know to be chosen, below a slot that it knows to be chosen.
 function hasGap(read: Reader<AnyProtocol>, n: AnyNode, slot: Slot | null): boolean {
   const { log, commitIndex } = n.node;
   const first = slot ?? commitIndex + 1;

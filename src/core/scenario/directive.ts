@@ -1,4 +1,4 @@
-// One line of a scenario, read. The words are documented in docs/reference/scenarios.md, in the same order as here. Reading a line runs nothing.
+// Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives in the same order.
 import type { Micros, NodeId } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
 import { checkWhole, DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -20,9 +20,9 @@ export type Directive =
   | { readonly kind: 'head'; readonly name: HeadName; readonly text: string }
   | { readonly kind: 'cluster'; readonly config: Config }
   | { readonly kind: 'holds'; readonly held: Held }
-  /** Takes effect at once; so many times, where that is said. */
+  /** An input that takes effect immediately, repeated `times` times if specified. */
   | { readonly kind: 'input'; readonly input: Input; readonly times?: number }
-  /** On messages under way that fit: the oldest, the nth oldest, all, or the next that is sent. */
+  /** An action on matching messages: the oldest in flight, the nth oldest, all in flight, or the next to be sent. */
   | {
       readonly kind: 'message';
       readonly act: FlightInput['kind'];
@@ -30,7 +30,7 @@ export type Directive =
       readonly pattern: Pattern;
       readonly byMicros: Micros;
     }
-  /** Runs until the node has written a record, and crashes it before the sync. */
+  /** Runs until the node has written a record, then crashes the node before the sync. */
   | { readonly kind: 'crash-after-write'; readonly node: NodeId }
   | { readonly kind: 'run'; readonly micros: Micros }
   | { readonly kind: 'step'; readonly events: number }
@@ -43,7 +43,7 @@ const MAX_STEPS = 100_000;
 const MAX_KEPT = 1_000;
 export const MAX_TIMES = 1_000;
 
-/** Reads a line to its end. */
+/** Parses a complete line. Trailing words are an error. */
 export function takeDirective(words: Words, nodes: number): Directive {
   const word = words.take('a directive');
   const read = Object.hasOwn(READERS, word) ? READERS[word] : undefined;
@@ -192,7 +192,7 @@ function takeCommand(words: Words): Directive {
 
 const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'];
 
-// M2, M3: without a policy the change is made by the α-window.
+// [M2, M3] The default reconfiguration policy is the α-window.
 function takeReconfigure(words: Words): Directive {
   const members = takeDistinctNodes(words);
   if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });
@@ -247,7 +247,7 @@ function takeOnMessage(act: FlightInput['kind'], words: Words): Directive {
   return { kind: 'message', act, which, pattern, byMicros };
 }
 
-// `2nd`: of those that fit, in the order in which they were sent.
+// Parses an ordinal such as `2nd`, which counts matching messages in send order.
 function takeOrdinal(words: Words): number | null {
   const ordinal = /^([1-9]\d{0,3})(st|nd|rd|th)$/.exec(words.peek() ?? '');
   if (ordinal === null) return null;

@@ -1,4 +1,4 @@
-// Elections as exams ask for them: ballots by their number, and proposers that are no acceptors.
+// Elections in the style of exam questions: explicit ballot numbers, and proposers that are not acceptors.
 import { expect, it } from 'vitest';
 import { Checks } from '../../protocols/paxos/checks/checks.ts';
 import type { Input } from '../sim/inputs.ts';
@@ -12,14 +12,14 @@ function errorOf(...lines: readonly string[]): string {
   return opened.ok ? '' : opened.error;
 }
 
-it('[E10] a ballot has the number that is asked for, and never one that the node has seen', () => {
+it('[E10] uses the requested ballot number and rejects a ballot that the node has already seen', () => {
   const begin = ['cluster 5 exact election=lazy', 'timeout n5 ballot 18', 'run 100ms', 'expect ballot 18.n5'];
   expect(errorOf(...begin)).toBe('');
   expect(errorOf(...begin, 'timeout n2 ballot 7')).toContain('n2 has seen ballot 18');
   expect(errorOf('cluster 3 protocol=raft', 'timeout n2 ballot 7')).toContain('Raft has no ballots');
 });
 
-it('[E10] a proposer that is no acceptor needs two promises of three, and two votes', () => {
+it('[E10] a proposer that is not an acceptor needs two of three promises and two votes', () => {
   const onePromise = ['cluster 3 exact election=lazy', 'add-node', 'partition n1 n4 | n2 n3', 'timeout n4 as proposer', 'run 100ms'];
   expect(errorOf(...onePromise, 'expect no leader and promised 1.n4 on n1')).toBe('');
   const oneVote = [
@@ -35,7 +35,7 @@ it('[E10] a proposer that is no acceptor needs two promises of three, and two vo
   expect(errorOf(...oneVote, 'heal', 'run until acknowledged x=1')).toBe('');
 });
 
-it('[E10] such proposers break no check in random runs', () => {
+it('[E10] proposers that are not acceptors violate no invariant in random runs', () => {
   let led = 0;
   for (let seed = 1; seed <= 60; seed++) {
     const world = makeWorld({ config: drawConfig(seed, []) });

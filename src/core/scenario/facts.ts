@@ -1,4 +1,4 @@
-// What is so in a world, whoever knows it: read off disks and memories from outside the protocol. For conditions and for `show`.
+// Global facts about a world, read directly from the disks and memory of all nodes. Used by conditions and by `show`.
 import type { Slot } from '../../base/units.ts';
 import { compareBallots, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { governing } from '../../protocols/paxos/algorithm/configuration.ts';
@@ -11,7 +11,7 @@ import { readerOf, type Reader } from '../sim/reader.ts';
 import type { SimNode, AnyNode } from '../sim/sim-node.ts';
 import { isPaxos, type AnyWorld, type World } from '../sim/world.ts';
 
-/** The node that leads the highest ballot, or null. */
+/** Returns the leader with the highest ballot, or null. */
 export function leadingNode<P extends AnyProtocol>(world: World<P>): SimNode<P> | null {
   const read = readerOf(world);
   let best: SimNode<P> | null = null;
@@ -25,14 +25,14 @@ export function leadingNode<P extends AnyProtocol>(world: World<P>): SimNode<P> 
 /** The highest slot in any log. */
 export const lastSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
 
-/** The members that govern the slot, by the node that knows most. */
+/** Returns the members that govern the slot, according to the node with the highest applied index. */
 export function membersInFact(world: World, slot: Slot): readonly number[] {
   let best = world.nodes[0]!.node;
   for (const { node } of world.nodes) if (node.appliedIndex > best.appliedIndex) best = node;
   return governing(best, slot).members;
 }
 
-/** The synced votes of a node in the slot, in the order written. */
+/** Returns a node's synced votes for the slot, in write order. */
 export function syncedVotes(
   n: AnyNode,
   slot: Slot,
@@ -48,15 +48,15 @@ export function syncedVotes(
 }
 
 /**
- * The entry that a quorum's synced votes in one ballot make chosen, and the lowest such ballot; null: none.
- * A disk that was lost or damaged takes its votes with it here; the checks remember them.
+ * Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. Votes on a lost or damaged disk
+ * are not counted here, although the invariant checks remember them.
  */
 export function chosenInFact(world: AnyWorld, slot: Slot): { readonly ballot: Ballot; readonly entry: Entry } | null {
   if (!isPaxos(world)) return committedInFact(world, slot);
   const members = membersInFact(world, slot);
   const voters = world.nodes.filter((n) => members.includes(n.id));
   const quorum = quorumIn(world.config, 'phase2', members.length);
-  // A vote is in its node's memory before it is on the disk: where too few remember one, there is nothing to read.
+  // Fast path: a vote is in memory before it is on disk, so skip the disk scan if too few nodes have one in memory.
   if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum) return null;
   const tally = new Map<string, { ballot: Ballot; entry: Entry; count: number }>();
   for (const n of voters)
@@ -69,14 +69,15 @@ export function chosenInFact(world: AnyWorld, slot: Slot): { readonly ballot: Ba
   return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
-// RC2: in Raft the copies on disks do not say that an entry is committed. It is committed when a leader has found it so, even if that leader is down.
+// [RC2] In Raft, replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed,
+// even if that leader is down.
 function committedInFact(world: AnyWorld, slot: Slot): { readonly ballot: Ballot; readonly entry: Entry } | null {
   const read = readerOf(world);
   const knower = world.nodes.find((n) => read.chosen(n.node, slot) !== undefined);
   return knower === undefined ? null : read.vote(knower.node, slot)!;
 }
 
-/** Whether it may answer reads alone now, by its own clock. */
+/** Whether the node may serve reads locally, according to its own clock. */
 export function holdsLease(world: AnyWorld, n: AnyNode): boolean {
   const now = localTime(n.clock, world.now);
   return now < readerOf(world).leaseUntil(n.node, now);

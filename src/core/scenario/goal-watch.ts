@@ -1,4 +1,4 @@
-// Goals looked at while a run goes on: when did each first hold? The lights of a task sheet and the grades of hand-ins are both had here.
+// Records when each goal first holds during a run. Used for both the task sheet's indicators and the grading of submissions.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -11,22 +11,22 @@ export interface WatchedGoal {
 
 export interface ReachedGoal {
   readonly goal: string;
-  /** The event after which it first held, and its time; null: it has not. */
+  /** The event after which the goal first held, and its time. Null if the goal has not been reached. */
   readonly event: EventNumber | null;
   readonly at: Micros | null;
 }
 
-/** One owner. */
+/** Tracks the goals of one run. Mutable; do not share. */
 export class GoalWatch {
   private readonly goals: readonly WatchedGoal[];
   private readonly from: EventNumber;
   private readonly by: Micros | null;
   private reached: readonly ReachedGoal[];
   private violated = false;
-  /** Nothing that comes can change what was reached. */
+  /** True once later events cannot change the results. */
   over = false;
 
-  /** `from`: how many events lie before the work begins; what holds then counts. `by`: the virtual time at which it ends. */
+  /** `from` is the number of events before the task starts; goals that hold at that point count. `by` is the deadline in virtual time. */
   constructor(goals: readonly WatchedGoal[], from: EventNumber, by: Micros | null) {
     this.goals = goals;
     this.from = from;
@@ -38,11 +38,11 @@ export class GoalWatch {
     return this.reached;
   }
 
-  /** After every event of the run, in order. `violation`: what the checks found first, if anything. */
+  /** Call after every event, in order. `violation` is the run's first invariant violation, if any. */
   see(record: AnyRecord, world: AnyWorld, violation: Violation | null): void {
     if (this.over) return;
     this.over = this.by !== null && record.at > this.by;
-    // It comes about at one event, and holds there only.
+    // A violation condition holds only at the event where the violation first occurs.
     const found = this.violated ? null : violation;
     this.violated ||= violation !== null;
     if (this.over || world.events < this.from) return;

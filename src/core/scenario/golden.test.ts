@@ -1,5 +1,5 @@
-// The golden scenarios: every file of testdata gives exactly what stands in it, twice. `REWRITE=1` writes what they give now; a rewritten line
-// is committed only if it can be explained by SPEC.md.
+// Every file in testdata must reproduce its own contents, twice. `REWRITE=1` updates the files; commit a changed line only if SPEC.md
+// explains it.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { makeAnyWorld } from '../sim/world.ts';
@@ -21,7 +21,7 @@ describe('golden scenarios', () => {
     expect(run.value.violation === null || file.startsWith('broken-'), 'only a broken world is violated').toBe(true);
   });
 
-  it.each(files)('%s: header and journal give the run again', (file) => {
+  it.each(files)('%s: the header and journal reproduce the run', (file) => {
     const run = runScenario(readFileSync(new URL(file, folder), 'utf8'));
     if (!run.ok) throw new Error(run.error);
     const { header, journal, events } = run.value;

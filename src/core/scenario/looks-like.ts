@@ -1,9 +1,9 @@
-// Whether a text that somebody brings is meant as a scenario, in either form, or as a lesson, by its first lines alone. Whether it is one is seen when it is read.
-// Apart from the reading, so that the page can ask without it.
+// Guesses from its first lines whether a text is a scenario (text or JSON) or a lesson. Kept separate from the parsers so that the page can
+// call it without loading them.
 
 const HEAD = 4_000;
 
-/** Of any text: JSON that says so; or a text whose first line that is no comment is its title, engine or cluster. */
+/** True for JSON with the scenario format tag, or for text whose first non-comment line is `title`, `engine` or `cluster`. */
 export function looksLikeScenario(text: string): boolean {
   const start = text.slice(0, HEAD).trimStart();
   if (start.startsWith('{')) return /"format"\s*:\s*"synod-scenario"/.test(start);
@@ -21,7 +21,7 @@ export function looksLikeLesson(text: string): boolean {
   return /\n[^\S\n]*(#{2,3}[ \t\u00a0]+\S|```|~~~)/.test(start.slice(0, HEAD)) || /\n[^\S\n]*(```|~~~)/.test(start);
 }
 
-/** Of a file that is a scenario or a trace: a scenario may begin with any word, a trace with a brace. */
+/** Distinguishes a scenario from a trace: a scenario may begin with any word, and a trace begins with a brace. */
 export const isScenario = (text: string): boolean => looksLikeScenario(text) || /^[a-z][a-z-]*(\s|$)/.test(firstLine(text.slice(0, HEAD)));
 
 const firstLine = (text: string): string =>

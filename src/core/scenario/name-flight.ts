@@ -1,4 +1,4 @@
-// An input as the directive that does the same: a message under way is named by what it is, not by its number.
+// Converts an input to the equivalent directive. An in-flight message is identified by a pattern instead of its ID.
 import type { AnyFlight } from '../sim/events.ts';
 import type { FlightInput, Input } from '../sim/inputs.ts';
 import { ballotOf, slotOf } from '../sim/messages/table.ts';
@@ -6,12 +6,12 @@ import type { AnyWorld } from '../sim/world.ts';
 import type { Directive } from './directive.ts';
 import { fits, type Pattern } from './pattern.ts';
 
-/** An act as a scenario has it: an input, or something that is done to messages under way. */
+/** A directive that applies an input or acts on in-flight messages. */
 export type ActDirective = Extract<Directive, { readonly kind: 'input' | 'message' }>;
 
 const isOnFlight = (i: Input): i is FlightInput => 'flight' in i;
 
-/** `world`: just before the input. Null: it is about a message that is not under way. */
+/** `world` is the state just before the input. Returns null if the input refers to a message that is not in flight. */
 export function toDirective(input: Input, world: AnyWorld): ActDirective | null {
   if (!isOnFlight(input)) return { kind: 'input', input };
   const flights = world.flights();
@@ -22,7 +22,10 @@ export function toDirective(input: Input, world: AnyWorld): ActDirective | null 
   return { kind: 'message', act: input.kind, which: place === 0 ? 'oldest' : place + 1, pattern, byMicros };
 }
 
-/** The fewest words that make it the oldest one that fits; otherwise with its place among those, from 0. */
+/**
+ * Finds the shortest pattern whose oldest match is this message. Otherwise returns the most specific pattern and the message's zero-based
+ * position among its matches.
+ */
 function nameFlight(flight: AnyFlight, flights: readonly AnyFlight[]): { readonly pattern: Pattern; readonly place: number } {
   const patterns = patternsOf(flight);
   const placeBy = (p: Pattern): number => flights.filter((f) => fits(p, f)).indexOf(flight);

@@ -1,11 +1,11 @@
-// Moments: conditions that hold just after the event that brought them, and at no other time. Each is read off one event's record.
+// Occurrences are conditions that hold only right after the event that caused them. Each is evaluated on a single event record.
 import { assertNever } from '../../base/assert.ts';
 import type { Address, Slot } from '../../base/units.ts';
 import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
 import type { CommonRecord } from '../sim/reader.ts';
 import { fits, type Pattern } from './pattern.ts';
 
-/** Occurrence → what may follow it: a node or client (`who`), a slot before that (`slot`), or a pattern of messages. */
+/** The arguments that each occurrence accepts: a node or client (`who`), a slot followed by a node (`slot`), or a message pattern. */
 export const OCCURRENCES = {
   election: 'who',
   candidacy: 'who',
@@ -57,7 +57,7 @@ export interface Occurrence {
   readonly pattern: Pattern | null;
 }
 
-/** Whether the event brought this moment. */
+/** Whether the event caused this occurrence. */
 export function occurs(m: Occurrence, record: CommonRecord): boolean {
   switch (m.name) {
     case 'write':
@@ -154,7 +154,7 @@ function isNoteOf(m: Occurrence, n: Note): boolean {
     case 'arrival':
     case 'loss':
     case 'disk-full':
-      return false; // read off the record above
+      return false; // Handled by `occursInEvent`.
     default:
       return assertNever(m.name);
   }

@@ -1,5 +1,5 @@
-// A scenario as a world to go on with: its directives are run by the real engine, and what comes out is a run like every other (header,
-// journal, how many events lie before the moment at which a person first sees it). Whoever opens it executes those events again.
+// Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
+// replays the events up to the starting event.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
@@ -15,20 +15,20 @@ export interface OpenedScenario {
   readonly tries: readonly string[];
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
-  /** The prologue: events (inputs among them) to execute before the person sees it. */
+  /** Length of the prologue: the number of events, including inputs, to execute before the run is shown. */
   readonly startEvent: EventNumber;
-  /** The playhead's time then: that of the last of these events, or later, never after the next. */
+  /** Initial playhead time: at or after the last prologue event, and never after the next event. */
   readonly startAt: Micros;
-  /** What the checks found in the prologue; a world that opens on a violation stands still there. */
+  /** The violation found in the prologue, if any. The run then opens halted at the violation. */
   readonly violation: Violation | null;
 }
 
-/** Takes the lines that a scenario prints because it has `show` or `trace` lines. */
+/** Receives each output line produced by the scenario's `show` and `trace` directives. */
 export type Print = (line: string) => void;
 
 /**
- * Runs a text or JSON scenario on the current engine, with no fallback. Fails with the line if the text is invalid, names another
- * engine, waits in vain or has an input that cannot take effect. `seed` replaces the scenario's own seed.
+ * Runs a text or JSON scenario on the current engine, with no fallback. Fails with the line number if the text is invalid, names another
+ * engine, waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
  */
 export function openScenario(text: string, seed?: number, print?: Print): Result<OpenedScenario> {
   const read = readScenario(text);

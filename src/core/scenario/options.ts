@@ -1,5 +1,5 @@
-// The configuration by short names and units: `sync=3ms loss=5% fifo=yes sync.n3=40ms break=reply-early`. The same words in `cluster` and `set`.
-// Ranges are the configuration's own (core/sim/config.ts); nothing here repeats them.
+// Parses the configuration options of `cluster` and `set`, such as `sync=3ms loss=5% fifo=yes sync.n3=40ms break=reply-early`. Valid ranges
+// are defined in core/sim/config.ts.
 import type { Micros, NodeId } from '../../base/units.ts';
 import { checkField, type Config, type FieldName } from '../sim/config.ts';
 import { FIELD_NAMES, FIELDS } from '../sim/fields.ts';
@@ -7,20 +7,20 @@ import { readRoundTrip } from '../sim/region-fields.ts';
 import { ALL_SWITCHES, type AnySwitch } from '../sim/switches.ts';
 import { LineSettings, printMicros, readMicros, readPpm, ParseError, unfit } from './words.ts';
 
-/** The short name of every field that an option can set; `nodes` follows from the nodes named. */
+/** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const OPTION_NAMES = Object.fromEntries(
   FIELD_NAMES.flatMap((field) => (FIELDS[field].option === undefined ? [] : [[field, FIELDS[field].option]])),
 ) as Readonly<Record<Exclude<FieldName, 'nodes'>, string>>;
 
 export type Option =
   | { readonly kind: 'field'; readonly field: FieldName; readonly value: number | string | boolean }
-  /** Null: as the others. */
+  /** Null `micros` resets the node to the cluster's sync time. */
   | { readonly kind: 'node-sync'; readonly node: NodeId; readonly micros: Micros | null }
   | { readonly kind: 'break'; readonly switches: readonly AnySwitch[] };
 
 const ALL = [...Object.values(OPTION_NAMES), 'sync.n1', 'break'].join('=, ');
 
-/** Reads one option, `name=value`. */
+/** Parses one `name=value` option. */
 export function readOption(word: string, nodes: number): Option {
   const at = word.indexOf('=');
   const name = at < 0 ? word : word.slice(0, at);
@@ -84,7 +84,7 @@ function checked<T extends number | string | boolean>(field: FieldName, word: st
   throw new ParseError(`“${word}”; expected ${wanted}`);
 }
 
-/** A field's value with its unit, as an option would give it. */
+/** Formats a field's value with its unit, in option syntax. */
 export function printValue(field: FieldName, value: number | string | boolean): string {
   const spec = FIELDS[field];
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
@@ -94,7 +94,6 @@ export function printValue(field: FieldName, value: number | string | boolean): 
   return `${value}${spec.unit}`;
 }
 
-/** The configuration with the option in it. */
 export function withOption(config: Config, option: Option): Config {
   switch (option.kind) {
     case 'field':
@@ -110,5 +109,5 @@ export function withOption(config: Config, option: Option): Config {
   }
 }
 
-/** A cluster whose every line can be worked out by hand: no load, no jitter, and no time for the bytes and records on disk. */
+/** Settings that make a run predictable by hand: no client load, no jitter, and no disk transfer or replay time. */
 export const EXACT: Partial<Config> = { clients: 0, jitterMicros: 0, syncJitterPercent: 0, diskKibPerSecond: 0, replayMicros: 0 };

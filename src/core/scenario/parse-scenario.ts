@@ -1,5 +1,5 @@
-// A scenario's text, read: blocks of lines, each with the output that it is expected to give (docs/reference/scenarios.md, Form). Nothing is run here.
-// Text may come from a stranger's file, so its size is bounded.
+// Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Form). The text is untrusted, so
+// its size is limited.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
@@ -8,17 +8,17 @@ import { disksOf, whyImpossible } from './table.ts';
 import { attempt, Words } from './words.ts';
 
 export interface Step {
-  /** Where it stands, for sentences: `Line 7`, or, in JSON, `Step 3`. */
+  /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
   readonly where: string;
   readonly directive: Directive;
 }
 
-/** Lines without an empty one between them. */
+/** A group of consecutive non-empty lines. */
 export interface Block {
-  /** Comments and directives as they stand. */
+  /** The comment and directive lines, verbatim. */
   readonly source: readonly string[];
   readonly steps: readonly Step[];
-  /** What stands under `----`; null where there is no `----`. */
+  /** The expected output below `----`, or null if the block has no `----`. */
   readonly expected: readonly string[] | null;
 }
 
@@ -26,13 +26,13 @@ export interface Scenario {
   readonly title: string;
   /** The engine version that the text names, or null. */
   readonly engine: number | null;
-  /** What it is about: a sentence or two. */
+  /** A description of one or two sentences. */
   readonly about: string;
   readonly group: string;
-  /** What a person might try. */
+  /** Suggestions for the user to try. */
   readonly tries: readonly string[];
   readonly config: Config;
-  /** What the disks hold when it begins; absent: it begins with new nodes. */
+  /** Initial disk contents. If absent, the nodes start with empty disks. */
   readonly disks?: RunHeader['disks'];
   readonly blocks: readonly Block[];
 }
@@ -41,7 +41,7 @@ const MAX_TEXT = 200_000;
 const MAX_STEPS = 2_000;
 const RULE = '----';
 
-/** The scenario, or a sentence with line, found and wanted. */
+/** On failure, the error message gives the line number and the found and expected text. */
 export function parseScenario(text: string): Result<Scenario> {
   const reading: Reading = { nodes: DEFAULT_CONFIG.nodes, steps: [], begun: false, acts: false };
   const blocks = readBlocks(text, reading);
@@ -50,16 +50,16 @@ export function parseScenario(text: string): Result<Scenario> {
   return table.ok ? ok({ ...assemble(blocks.value, reading.steps), ...table.value }) : table;
 }
 
-/** Lines for a cluster of so many nodes that runs already. */
+/** Parses directives for a cluster of `nodes` nodes that is already running. */
 export const parseLines = (text: string, nodes: number): Result<readonly Block[]> =>
   readBlocks(text, { nodes, steps: [], begun: true, acts: true });
 
 interface Reading {
   nodes: number;
   readonly steps: Step[];
-  /** A directive that acts has been read: too late for `cluster`. */
+  /** True once a directive other than metadata or `trace` has been parsed. `cluster` is rejected from then on. */
   begun: boolean;
-  /** Something has happened: too late for what the disks hold. */
+  /** True once a directive that runs or inspects the world has been parsed. `holds` is rejected from then on. */
   acts: boolean;
 }
 
@@ -128,7 +128,7 @@ function readLine(line: number, text: string, reading: Reading): Result<Step> {
   return ok({ where: `Line ${line}`, directive });
 }
 
-/** What the `holds` lines say, as disks. */
+/** Builds the initial disks from the `holds` lines. */
 function readTable({ steps, nodes }: Reading): Result<Pick<Scenario, 'disks'>> {
   const lines = steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
   if (lines.length === 0) return ok({});

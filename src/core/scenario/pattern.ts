@@ -1,4 +1,5 @@
-// A pattern of messages: `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4`, `any from n1`. An omitted field matches anything.
+// Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
+// anything.
 import { nameOf, type Address, type Slot } from '../../base/units.ts';
 import { printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry, printOperation } from '../../protocols/common/entry.ts';
@@ -9,10 +10,10 @@ import { LineSettings, NO_OP, readBallot, takeMemberSets, takeOperationTextIf, u
 export interface Pattern {
   readonly type: AnyMessageType | 'any';
   readonly slot: Slot | null;
-  /** Of a range: its last slot. */
+  /** The last slot, if the pattern has a slot range. */
   readonly lastSlot?: Slot;
   readonly ballot: Ballot | null;
-  /** As printed: `x=4`, `∅`. */
+  /** The printed entry or operation, such as `x=4` or `∅`. */
   readonly content: string | null;
   readonly from: Address | null;
   readonly to: Address | null;
@@ -88,7 +89,6 @@ function takeContent(words: Words): string {
   );
 }
 
-/** Whether a message under way fits. */
 export function fits(p: Pattern, f: AnyFlight): boolean {
   if (p.type !== 'any' && p.type !== f.message.type) return false;
   if (p.from !== null && p.from !== f.from) return false;

@@ -1,4 +1,4 @@
-// Directives as the lines that one would write: the other way round of directive.ts. What has no words is an `ParseError`, with what was found.
+// Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
 import { assertNever } from '../../base/assert.ts';
 import { nameOf } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
@@ -11,7 +11,6 @@ import { printPattern } from './pattern.ts';
 import { printHeld, tableOf } from './table.ts';
 import { printMicros, unfit } from './words.ts';
 
-/** The line of a directive. */
 export function printDirective(d: Directive): string {
   switch (d.kind) {
     case 'head':
@@ -50,14 +49,14 @@ function printMessageDirective(d: Extract<Directive, { kind: 'message' }>): stri
 
 export const ordinal = (n: number): string => `${n}${n % 100 > 10 && n % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 
-/** What a run begins with, as lines. */
+/** Prints a run's initial state as `cluster` and `holds` lines. */
 export function printHeader({ config, disks }: RunHeader): readonly string[] {
   const table = disks === undefined ? [] : tableOf(disks);
   const held = table ?? unfit('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
   return [printCluster(config), ...held.map(printHeld)];
 }
 
-/** `cluster n1 n2 n3 seed=7 …`: what differs from the defaults. */
+/** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults. */
 export function printCluster(config: Config): string {
   const nodes = Array.from({ length: config.nodes }, (_, i) => `n${i + 1}`);
   const options = FIELD_NAMES.flatMap((f) =>
@@ -68,7 +67,9 @@ export function printCluster(config: Config): string {
   return ['cluster', ...nodes, ...options, ...syncs, ...broken].join(' ');
 }
 
-/** The line of an input; null where there are no words for it, as for one message of many under way. */
+/**
+ * Prints an input as a scenario line. Returns null if the language cannot express it directly, such as an input that names a message by ID.
+ */
 export function printInput(i: Input): string | null {
   switch (i.kind) {
     case 'set':

@@ -1,5 +1,5 @@
-// A run executed again and told as lines of a scenario that lead to the same events: every input at a moment that says when (“run until election n2”), a
-// message named by what it is.
+// Replays a run and transcribes it into scenario lines that reproduce the same events. Each input follows a line that determines its timing
+// ("run until election n2"), and messages are identified by pattern.
 import type { EventNumber } from '../../base/units.ts';
 import type { AnyRecord } from '../sim/events.ts';
 import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
@@ -10,7 +10,7 @@ import { printDirective, printInput } from './print-directive.ts';
 import { Stretch } from './stretch.ts';
 import { unfit } from './words.ts';
 
-/** One run. What the language has no words for is a `ParseError`. */
+/** Transcribes one run. Throws a `ParseError` for anything that the scenario language cannot express. */
 export class Retelling {
   readonly world: AnyWorld;
   private readonly hear: (record: AnyRecord, world: AnyWorld) => void;
@@ -22,7 +22,7 @@ export class Retelling {
     this.hear = hear;
   }
 
-  /** Executes one event; whether there was one. */
+  /** Executes one event. Returns false if no event is pending. */
   step(): boolean {
     const record = this.world.step();
     if (record === null) return false;
@@ -31,12 +31,12 @@ export class Retelling {
     return true;
   }
 
-  /** Up to where so many events have happened. */
+  /** Executes events until the event count reaches `events`. */
   to(events: EventNumber): void {
     while (this.world.events < events && this.step());
   }
 
-  // One that could not take effect changed nothing, and is left out.
+  // A rejected input changes nothing, so it is omitted.
   input({ input, at }: JournalEntry): void {
     const { world } = this;
     const act = toDirective(input, world);
@@ -48,7 +48,7 @@ export class Retelling {
     this.stretch = new Stretch(at);
   }
 
-  /** The lines that lead from where they were taken last to this moment. */
+  /** Returns and clears the lines that lead from the previous call to the current state. */
   take(): readonly string[] {
     const lines = [...this.written, ...this.stretch.lines(this.world.now, this.world)];
     this.written = [];
@@ -56,7 +56,7 @@ export class Retelling {
     return lines;
   }
 
-  /** The same without what came after the last input. */
+  /** Like `take`, but stops at the last input. */
   takeInputs(): readonly string[] {
     const lines = this.written;
     this.written = [];

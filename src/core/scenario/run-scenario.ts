@@ -1,5 +1,5 @@
-// Runs a scenario from end to end and prints what it gives, for the golden tests. The text comes back with every block's
-// output under it, so that a file compares with itself.
+// Runs a scenario for the golden tests. Returns the source with each block's output below it, so that a file can be compared with its own
+// result.
 import { ok, type Result } from '../../base/result.ts';
 import type { EventNumber } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
@@ -9,18 +9,18 @@ import { readScenario } from './scenario-json.ts';
 import { Script, Stuck } from './script.ts';
 
 export interface ScenarioRun {
-  /** The text again, with the output under each block that has directives. */
+  /** The source text, with the output below each block that has directives. */
   readonly output: string;
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
-  /** Events executed. */
+  /** Number of events executed. */
   readonly events: EventNumber;
   readonly violation: Violation | null;
-  /** Why it ended early: a sentence with the line; null: it did not. */
+  /** Error message with the line number if the scenario ended early, otherwise null. */
   readonly stuck: string | null;
 }
 
-/** Refused where the text is not a scenario; one that gets stuck is a run that says so. */
+/** Fails only if the text does not parse. A scenario that ends early returns a run with `stuck` set. */
 export function runScenario(text: string): Result<ScenarioRun> {
   const parsed = readScenario(text);
   return parsed.ok ? ok(run(parsed.value)) : parsed;
@@ -47,7 +47,7 @@ export const headerOf = ({ config, disks }: Scenario): RunHeader => ({ config, .
 export const asksForEvents = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
-/** Carries a block out; returns why it got stuck, or null. */
+/** Executes a block. Returns the error message if it ended early, otherwise null. */
 export function runBlock(script: Script, block: Block): string | null {
   for (const { where, directive } of block.steps)
     try {

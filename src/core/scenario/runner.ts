@@ -1,5 +1,5 @@
-// Runs a world for a scenario: events one by one with the checks on, inputs at the scenario's clock, kept as a journal. It says nothing in
-// words; who wants to listen gets every record. A violation stops it, as it stops every run.
+// Drives a world for a scenario: executes events with invariant checks, applies inputs at the scenario's clock and records them in a
+// journal. Prints nothing; an optional listener receives every event record. Stops at a violation.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
 import type { Violation, AnyFlight, AnyRecord } from '../sim/events.ts';
@@ -8,13 +8,13 @@ import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { holds, type Condition } from './condition.ts';
 import { fits, type Pattern } from './pattern.ts';
 
-/** Events that a whole scenario may execute, where nobody says otherwise, and those that one wait may take. */
+/** Default event limit for a whole scenario. `MAX_WAIT_EVENTS` is the limit for a single wait. */
 const MAX_EVENTS = 1_000_000;
 export const MAX_WAIT_EVENTS = 100_000;
 
 export type Listener = (record: AnyRecord, world: AnyWorld) => void;
 
-/** Why a run stopped short. */
+/** The reason why execution stopped early: a violation, the event limit, no pending events, or the time limit. */
 export type Stop = 'violation' | 'bound' | 'nothing' | 'time';
 
 export class Runner {
@@ -24,9 +24,9 @@ export class Runner {
   readonly journal: JournalEntry[] = [];
   violation: Violation | null = null;
   private wentOn = false;
-  /** The event just executed. */
+  /** The most recently executed event. */
   last: AnyRecord | null = null;
-  /** The scenario's time: that of the last event, or later. */
+  /** The scenario's current time, at or after the last event. */
   clock: Micros = 0;
   private readonly listen: Listener | null;
   readonly maxEvents: number;
@@ -43,7 +43,7 @@ export class Runner {
     return this.world.events;
   }
 
-  /** An input takes effect now. Returns why it could not, or null. */
+  /** Applies an input at the current time. Returns the rejection reason, or null on success. */
   input(input: Input): string | null {
     const at = this.clock;
     this.journal.push({ event: this.world.events, at, input });
@@ -54,7 +54,7 @@ export class Runner {
     return refused?.kind === 'refused' ? refused.why : null;
   }
 
-  /** Executes everything up to `micros` from now. */
+  /** Executes all events in the next `micros` microseconds. */
   runFor(micros: Micros): Stop | null {
     const end = this.clock + micros;
     let stop: Stop | null = null;
@@ -63,7 +63,7 @@ export class Runner {
     return stop;
   }
 
-  /** Executes events until the condition holds; not even one where it holds already. */
+  /** Executes events until the condition holds. Executes none if it already holds. */
   runUntil(condition: Condition, within: Micros | null): Stop | null {
     return this.until(
       within,
@@ -72,19 +72,18 @@ export class Runner {
     );
   }
 
-  /** Executes events until one of them has done what `is` looks for. */
+  /** Executes events until an event record satisfies the predicate. */
   runUntilRecord(is: (record: AnyRecord) => boolean): Stop | null {
     return this.until(null, () => is(this.last!), false);
   }
 
-  /** Executes events until a message that fits is sent; returns it. */
+  /** Executes events until a matching message is sent, and returns that message. */
   runUntilSent(pattern: Pattern): AnyFlight | Stop {
     let found: AnyFlight | undefined;
     const stop = this.runUntilRecord((r) => (found = r.sent.find((f) => f.from !== f.to && fits(pattern, f))) !== undefined);
     return stop ?? found!;
   }
 
-  /** Executes one event. */
   step(): Stop | null {
     if (this.violation !== null && !this.wentOn) return 'violation';
     if (this.world.events >= this.maxEvents) return 'bound';

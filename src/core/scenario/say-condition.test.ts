@@ -1,4 +1,4 @@
-// Goals as sentences, in the words of each protocol.
+// Goal descriptions use the terminology of each protocol.
 import { expect, it } from 'vitest';
 import { termsOf } from '../sim/terms.ts';
 import { parseCondition } from './condition.ts';

@@ -1,4 +1,4 @@
-// A condition as a sentence for somebody who does not know its language: the goals of an assignment. `printCondition` writes the language itself.
+// Describes a condition in English, for the goals of an assignment. `printCondition` prints the condition syntax instead.
 import { assertNever } from '../../base/assert.ts';
 import { joinWords, listNodes, plural } from '../../base/words.ts';
 import { grouped, nameOf, type Address } from '../../base/units.ts';
@@ -8,10 +8,10 @@ import type { Condition, Where } from './condition.ts';
 import type { Occurrence } from './occurrences.ts';
 import { printPattern } from './pattern.ts';
 
-/** `Every node has applied slot 9`: one sentence, without its full stop. */
+/** Returns one sentence without a final period, such as `Every node has applied slot 9`. */
 export function sayCondition(c: Condition, t: Terms = termsOf()): string {
   const text = say(c, t);
-  // Names of nodes and clients, and commands, stay as they are.
+  // Do not capitalize node names, client names or commands.
   return /^(?!del )[a-z]+ /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
@@ -97,7 +97,7 @@ function say(c: Condition, t: Terms): string {
 
 const STATUS = { up: 'is up', crashed: 'is down', paused: 'is paused' } as const;
 
-/** What is done; `#`: in which slot, where one is named. */
+/** The verb phrase for each occurrence. `#` is replaced by the slot, if the condition names one. */
 const OCCURRENCES: Readonly<Record<Occurrence['name'], string>> = {
   election: 'is elected',
   candidacy: 'starts an election',

@@ -1,5 +1,3 @@
-// Scenarios in JSON: every ready world and golden scenario goes from text to JSON and back and stays the same run; what does not fit is refused
-// with its step.
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { openScenario } from './open-scenario.ts';
@@ -25,8 +23,8 @@ const GOLDEN = readdirSync('src/core/scenario/testdata')
   .filter((f) => !f.includes('refused'))
   .map((f) => ({ id: f, text: readFileSync(`src/core/scenario/testdata/${f}`, 'utf8') }));
 
-describe('a scenario in JSON', () => {
-  it('is the same scenario: every ready world, and every golden one, from text to JSON to text', () => {
+describe('JSON scenarios', () => {
+  it('every built-in and golden scenario round-trips from text to JSON and back', () => {
     expect(GOLDEN.length).toBeGreaterThan(60);
     for (const { id, text } of [...WORLDS, ...GOLDEN]) {
       const first = parsed(text);
@@ -40,7 +38,7 @@ describe('a scenario in JSON', () => {
     }
   });
 
-  it('gives the same run', () => {
+  it('produces the same run as the text form', () => {
     for (const { id, text } of WORLDS.filter((_, i) => i % 3 === 0)) {
       const [fromText, fromJson] = [openScenario(text), openScenario(writeScenarioJson(parsed(text)))];
       expect([id, fromText.ok]).toEqual([id, true]);
@@ -48,12 +46,12 @@ describe('a scenario in JSON', () => {
     }
   });
 
-  it('is run with another seed where one is given', () => {
+  it('uses the given seed instead of its own', () => {
     const opened = openScenario(WORLDS[0]!.text, 99);
     expect(opened).toMatchObject({ ok: true, value: { header: { config: { seed: 99 } } } });
   });
 
-  it('is the example of the document', () => {
+  it('runs the JSON example in docs/reference/scenarios.md', () => {
     const [, example] = /```json\n([^`]*)```/.exec(readFileSync('docs/reference/scenarios.md', 'utf8'))!;
     expect(openScenario(example!)).toMatchObject({ ok: true, value: { title: 'A lost Accept' } });
   });
@@ -62,8 +60,8 @@ describe('a scenario in JSON', () => {
 const json = (steps: readonly unknown[], more: object = {}): string =>
   JSON.stringify({ format: 'synod-scenario', version: 1, cluster: { nodes: 3 }, steps, ...more });
 
-describe('what is no scenario in JSON', () => {
-  it('is refused with the place, what was found and what was expected', () => {
+describe('invalid JSON scenarios', () => {
+  it('reports the location and the found and expected values', () => {
     for (const [text, why] of [
       ['{', /begins as JSON does, and is none: .*JSON/],
       ['{}', /format/],
@@ -102,7 +100,7 @@ describe('what is no scenario in JSON', () => {
     }
   });
 
-  it('and what does not come to be names its step', () => {
+  it('reports the step whose condition never holds', () => {
     expect(openScenario(json([{ step: 1 }, { runUntil: 'applied 50', withinMicros: 1000 }]))).toMatchObject({
       ok: false,
       error: expect.stringMatching(/^Step 2: “applied 50” did not come within 1ms/),

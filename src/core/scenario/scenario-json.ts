@@ -1,5 +1,5 @@
-// A scenario in JSON (docs/reference/scenarios.md, In JSON): the same directives as data, for programs that make scenarios. Reading judges the form, writes the
-// lines that it means and reads those, so that both forms are bounded and refused alike, and run the same.
+// The JSON form of a scenario (docs/reference/scenarios.md, In JSON), for programs that generate scenarios. The reader validates the JSON,
+// converts it to scenario lines and parses those, so both forms share the same limits, errors and behavior.
 import * as v from 'valibot';
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -19,7 +19,7 @@ const MAX_CHARACTERS = 1_000_000;
 const MAX_STEPS = 4_000;
 const CONTROL = /[\p{Cc}\u2028\u2029]/u;
 
-/** One line of a text: nothing in it can begin another. */
+/** Schema for a single line of text. Control characters are rejected so that a value cannot start another line. */
 const prose = (max: number) =>
   v.pipe(
     v.string(),
@@ -40,10 +40,10 @@ const schema = v.strictObject({
 });
 type ScenarioJson = v.InferOutput<typeof schema>;
 
-/** A scenario in either form: JSON where the text begins with a brace. */
+/** Parses a scenario in either form. Text that begins with a brace is treated as JSON. */
 export const readScenario = (text: string): Result<Scenario> => (isJson(text) ? readScenarioJson(text) : parseScenario(text));
 
-/** The scenario, or a sentence with the step, what was found and what was expected. */
+/** On failure, the error message gives the step and the found and expected values. */
 export function readScenarioJson(text: string): Result<Scenario> {
   if (text.length > MAX_CHARACTERS) return refuse(`The scenario has ${text.length} characters; expected at most ${MAX_CHARACTERS}.`);
   let parsed: unknown;
@@ -64,7 +64,7 @@ export function readScenarioJson(text: string): Result<Scenario> {
 
 function assemble(json: ScenarioJson): Result<Scenario> {
   const lines: string[] = [];
-  /** For each line, what to call it. */
+  /** The location of each generated line, for error messages. */
   const places: string[] = [];
   const put = (line: string, place: string): void => {
     lines.push(line);
@@ -90,7 +90,7 @@ function assemble(json: ScenarioJson): Result<Scenario> {
   return ok({ ...parsed.value, blocks });
 }
 
-/** The scenario as text in JSON. The output that a golden scenario expects is not in it. */
+/** Serializes a scenario as JSON, without the expected output of golden scenarios. */
 export function writeScenarioJson(s: Scenario): string {
   const clustered = s.blocks.some((b) => b.steps.some((step) => step.directive.kind === 'cluster'));
   const { steps, ...head } = {
@@ -115,7 +115,7 @@ const differing = (config: Config): object => ({
   ),
 });
 
-/** The scenario as text: what a person reads first, the cluster, then a line a step. */
+/** Serializes a scenario as text: the metadata, the cluster, then one line per step. */
 export function writeScenarioText(s: Scenario): Result<string> {
   const read = readScenarioJson(writeScenarioJson(s));
   return read.ok ? ok(`${read.value.blocks.flatMap((b) => b.source).join('\n')}\n`) : read;

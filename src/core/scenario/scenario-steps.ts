@@ -1,5 +1,5 @@
-// One step of a scenario in JSON: an object with one verb, and the line that it means; and back. Conditions and patterns of messages are in words, as
-// everywhere; inputs are those of trace files.
+// Converts between JSON steps (objects with one verb) and scenario lines. Conditions and message patterns use their text syntax; inputs use
+// the trace file format.
 import * as v from 'valibot';
 import type { Input } from '../sim/inputs.ts';
 import { check, inputSchema, microsSchema, nodeSchema } from '../trace/schema.ts';
@@ -15,7 +15,7 @@ import { ParseError, unfit, Words } from './words.ts';
 const words = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
 const count = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(max));
 
-/** By verb: the form of the step, and the directive that it is. A comment is none. */
+/** The schema and directive conversion for each verb. `comment` is handled separately because it is not a directive. */
 const STEPS = {
   input: step({ input: inputSchema, times: v.exactOptional(count(MAX_TIMES)) }, ({ input, ...times }) => ({
     kind: 'input',
@@ -91,7 +91,7 @@ function checkPrintable(input: Input): Input {
 const VERBS = [...Object.keys(STEPS), 'comment'];
 
 /**
- * The line of a step.
+ * Converts a JSON step to a scenario line.
  * @throws ParseError
  */
 export function readStep(found: unknown): string {
@@ -105,7 +105,7 @@ export function readStep(found: unknown): string {
   return `# ${comment}`.trimEnd();
 }
 
-/** The steps of a block, comments where they stand; what a person reads and the cluster have places of their own. */
+/** Converts a block to JSON steps, keeping comments in place. Metadata and the cluster are skipped because they have top-level fields. */
 export function directiveSteps({ source, steps }: Block): object[] {
   let next = 0;
   return source.flatMap((line): object[] => {

@@ -1,4 +1,4 @@
-// The language itself: what is refused, where, and in which words; what opening a scenario yields.
+// Tests the scenario language: parse errors and their messages, options, and the result of opening a scenario.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { FIELD_NAMES, FIELDS } from '../sim/fields.ts';
@@ -13,7 +13,7 @@ const refusal = (text: string): string => {
   return s.ok ? '' : s.error;
 };
 
-describe('what is refused', () => {
+describe('scenario errors', () => {
   it.each([
     ['clutser n1', 'Line 1: found “clutser”; expected a directive: title, about'],
     ['cluster', 'Line 1: found nothing; expected the nodes: n1 n2 n3, or how many.'],
@@ -64,7 +64,7 @@ describe('what is refused', () => {
     expect(refusal(text)).toContain(says);
   });
 
-  it('a scenario that cannot go on is not opened, and says where', { tags: ['slow'] }, () => {
+  it('fails to open a scenario that cannot continue and reports the line', { tags: ['slow'] }, () => {
     const says = (text: string): string => {
       const o = openScenario(text);
       return o.ok ? '' : o.error;
@@ -85,14 +85,14 @@ describe('what is refused', () => {
   });
 });
 
-describe('the options', () => {
-  it('have a short name for every field of the configuration', () => {
+describe('configuration options', () => {
+  it('every configuration field has an option name', () => {
     expect(Object.keys(OPTION_NAMES).sort()).toEqual(FIELD_NAMES.filter((f) => f !== 'nodes').sort());
     expect(new Set(Object.values(OPTION_NAMES)).size).toBe(FIELD_NAMES.length - 1);
     expect(Object.values(FIELDS).every((f) => f.label !== '')).toBe(true);
   });
 
-  it('set what they say', () => {
+  it('options set the corresponding fields', () => {
     const s = parseScenario(
       'cluster n1 n2 n3 seed=7 election=lazy sync=150us sync.n2=2s loss=2.5% duplicates=300ppm fifo=yes reads=5% clients=0 break=amnesia,no-dedup',
     );
@@ -112,7 +112,7 @@ describe('the options', () => {
     });
   });
 
-  it('every field can be given as an option, and says its value', () => {
+  it('every field can be set through its option', () => {
     const s = parseScenario(
       'cluster 3 alpha=9 batch=4 batch-time=3ms checkpoint=7 checkpoint-policy=coordinated checkpoint-mode=idle serialise=2ms checkpoint-wait=90ms lease=80ms follower-lease=20ms drift=5% clock-offset=4ms receive=30us send=20us delay-shape=heavy bandwidth=64 sync-policy=each battery=yes stalls=1% stall-time=50ms load=open rate=30 read-mode=quorum hot=50%',
     );
@@ -144,7 +144,7 @@ describe('the options', () => {
     });
   });
 
-  it('a node that is added can be named from then on', () => {
+  it('later lines can refer to an added node', () => {
     expect(refusal('cluster 3\nadd-node\nreconfigure n1 n2 n4 by stop-the-world\ncrash n4')).toBe('');
     const o = openScenario('cluster 3\nadd-node\nreconfigure n1 n2 n4');
     expect(o.ok ? '' : o.error).toBe('Line 3: Nobody leads; a change of members is asked of the leader.');
@@ -155,19 +155,19 @@ describe('the options', () => {
     ]);
   });
 
-  it('times are printed as they are read', () => {
+  it('durations print as they were parsed', () => {
     for (const t of ['1us', '150us', '3ms', '0ms', '2s', '1500ms']) expect(printMicros(readMicros(t)!)).toBe(t === '1500ms' ? '1500ms' : t);
     for (const t of ['3', 'ms', '-3ms', '1.5us', '1e3ms', '']) expect(readMicros(t)).toBeNull();
   });
 });
 
-describe('opening', () => {
-  it('without a line the default world, at its beginning', () => {
+describe('openScenario', () => {
+  it('opens an empty scenario as the default world at its start', () => {
     const o = openScenario('');
     expect(o.ok && [o.value.header.config, o.value.journal, o.value.startEvent, o.value.startAt]).toEqual([DEFAULT_CONFIG, [], 0, 0]);
   });
 
-  it('gives what a person reads, and the inputs by event number', () => {
+  it('returns the metadata and the inputs by event number', () => {
     const o = openScenario('title T\nabout One.\nabout Two.\ntry A.\ntry B.\ncluster 3 exact\nrun 5ms\ncrash n2\ntimeout n1\nrun 5ms');
     if (!o.ok) throw new Error(o.error);
     const { title, about, tries, journal, startEvent, startAt } = o.value;
@@ -179,7 +179,7 @@ describe('opening', () => {
     expect([startEvent, startAt]).toEqual([4, 10_000]);
   });
 
-  it('a violation ends the run, and is told', () => {
+  it('stops at a violation and reports it', () => {
     const text = 'cluster 3 exact break=reply-early\ntimeout n1\nrun until leader\ncommand x=1 to n1\nrun 1s';
     const o = openScenario(text);
     expect(o.ok && o.value.violation?.invariant).toBe('I9');

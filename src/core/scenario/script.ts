@@ -1,5 +1,3 @@
-// Carries a scenario's directives out with a runner, and says in lines what happened where somebody listens. What cannot be done is a `Stuck`
-// with a sentence: the scenario ends there.
 import { assertNever } from '../../base/assert.ts';
 import type { Violation, AnyRecord } from '../sim/events.ts';
 import type { Input, RunHeader } from '../sim/inputs.ts';
@@ -14,29 +12,29 @@ import { showWorld, type Show } from './show.ts';
 import { printTime, terse } from './terse.ts';
 import { printMicros } from './words.ts';
 
-/** The scenario cannot go on; the message is a sentence. */
+/** Thrown when a scenario cannot continue. The message is shown to the user. */
 export class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/** Lines that one block may print. */
+/** Maximum number of output lines per block. */
 const MAX_LINES = 2_000;
 
-/** What a scenario says while it runs: everything, as golden files have it; what its `show` and `trace` lines ask for; or nothing. */
+/** How much a scenario prints: everything (for golden files), only the output of its `show` and `trace` lines, or nothing. */
 export type Says = 'everything' | 'asked' | 'nothing';
 
 type MessageDirective = Extract<Directive, { kind: 'message' }>;
 
-/** One scenario under way. One owner. */
+/** Executes the directives of one scenario and collects their output. Mutable; do not share. */
 export class Script {
   readonly runner: Runner;
   private readonly says: Says;
   private lines: string[] = [];
   private level: TraceLevel;
-  /** Sentences since the last `show events`; null where the scenario never asks. */
+  /** Event descriptions since the last `show events`. Null if the scenario does not use that directive. */
   private told: string[] | null;
 
-  /** An input that is refused ends the scenario, unless everything is said. */
+  /** A rejected input ends the scenario, unless `verbosity` is `everything`. */
   constructor(header: RunHeader, says: Says, tellsEvents: boolean, maxEvents?: number) {
     this.says = says;
     this.level = says === 'everything' ? 'protocol' : 'none';
@@ -44,12 +42,12 @@ export class Script {
     this.runner = new Runner(header, says === 'nothing' ? null : (record, world) => this.hear(record, world), maxEvents);
   }
 
-  /** Whether the events from now on are kept for `show events`. */
+  /** Sets whether subsequent events are recorded for `show events`. */
   tellEvents(tell: boolean): void {
     this.told = tell ? [] : null;
   }
 
-  /** What was printed since the last time. */
+  /** Returns and clears the pending output lines. */
   take(): string[] {
     const { lines } = this;
     this.lines = [];
@@ -57,8 +55,8 @@ export class Script {
   }
 
   /**
-   * Carries one directive out.
-   * @throws Stuck
+   * Executes one directive.
+   * @throws ScenarioStuckError
    */
   do(d: Directive): void {
     switch (d.kind) {
@@ -100,7 +98,7 @@ export class Script {
     }
   }
 
-  // People say “chosen” of what the votes have made chosen, before any node knows it.
+  // Users often write `chosen` for an entry that the votes have chosen before any node knows it. Suggest `chosen in fact` in that case.
   private hint(c: Condition): string {
     if (c.kind !== 'chosen') return '';
     const inFact: Condition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
@@ -131,7 +129,7 @@ export class Script {
     throw new Stuck(`No message “${printPattern(d.pattern)}” was sent.`);
   }
 
-  // A run that stopped short: at a violation it is told and the scenario goes on, to look at it; at a bound it is an error.
+  // Throws if the runner stopped early. A violation is not an error: the scenario continues so that it can inspect the result.
   private ran(stop: Stop | null, what: string, within: number | null = null): void {
     if (stop === null || stop === 'violation') return;
     const time = `${printTime(this.runner.clock)} ms`;
@@ -186,5 +184,5 @@ export class Script {
   }
 }
 
-/** A violation: which rule, and the two facts that disagree. */
+/** Prints the violated invariant and the two conflicting facts. */
 export const printViolation = (v: Violation): string[] => [`violation of ${v.invariant}: ${v.says}`, `  ${v.facts[0]}`, `  ${v.facts[1]}`];

@@ -1,4 +1,4 @@
-// `show`: the world at this moment as text for golden scenarios. Read from outside; nothing here changes anything.
+// Implements `show`: formats the current state of the world as text, without modifying it.
 import { assertNever } from '../../base/assert.ts';
 import { nameOf, type NodeId } from '../../base/units.ts';
 import { printBallot } from '../../protocols/paxos/algorithm/ballot.ts';
@@ -19,7 +19,7 @@ import { printTime } from './terse.ts';
 export const SHOWS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type Show = (typeof SHOWS)[number];
 
-/** The lines of what does not need the past; `events` and `checks` are the script's own. */
+/** Formats the topics that depend only on the current state. The interpreter handles `events` and `checks`. */
 export function showWorld(show: Exclude<Show, 'events' | 'checks'>, world: AnyWorld, only: readonly NodeId[]): string[] {
   const nodes = world.nodes.filter((n) => only.length === 0 || only.includes(n.id));
   switch (show) {
@@ -74,7 +74,7 @@ function showNode(world: AnyWorld, n: AnyNode): string {
   return `n${n.id} ${parts.join(', ')}`;
 }
 
-/** A row a slot: what is chosen in fact, then each node's cell. */
+/** One row per slot: the entry chosen by the votes on disk, then a cell for each node. */
 function showLog(world: AnyWorld, nodes: readonly AnyNode[]): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
   const rows = [[termsOf(world.config)('slot'), 'in fact', ...nodes.map((n) => nameOf(n.id))]];
@@ -96,7 +96,10 @@ function showLog(world: AnyWorld, nodes: readonly AnyNode[]): string[] {
   );
 }
 
-/** `x=4 1.n1` and the most that is so of it: written, voted (synced), chosen (known), applied; folded: under its checkpoint. */
+/**
+ * Formats a node's slot with the furthest stage it has reached: written, voted (synced), chosen (known) or applied. `folded` means covered
+ * by a checkpoint.
+ */
 function showCell(world: AnyWorld, n: AnyNode, slot: number): string {
   const read = readerOf(world);
   const { log } = n.node;

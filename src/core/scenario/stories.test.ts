@@ -1,4 +1,5 @@
-// The table of stories: every file that it names is there, every story has one, and no golden scenario of a switch is missing.
+// Checks the table in docs/guide/failure-stories.md: every listed file exists, every row names a scenario, and every rule switch has a
+// golden scenario.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';
@@ -9,7 +10,7 @@ const rows = readFileSync(new URL('../../../docs/guide/failure-stories.md', here
   .split('\n')
   .filter((l) => l.startsWith('| ') && !l.startsWith('| story') && !l.startsWith('| what holds'));
 
-describe('the stories', () => {
+describe('docs/guide/failure-stories.md', () => {
   it.each(rows)('%s', (row) => {
     const named = [...row.matchAll(/`([^`]+)`/g)].map((m) => m[1]!);
     expect(named.length > 0 || row.includes('no scenario')).toBe(true);
@@ -19,7 +20,7 @@ describe('the stories', () => {
     }
   });
 
-  it('six failure stories and eighteen rows', () => {
+  it('lists six failure cases and eighteen other rows', () => {
     expect(rows.filter((r) => /^\| [1-6] /.test(r)).length).toBe(6);
     expect(rows.length).toBe(6 + 18);
   });

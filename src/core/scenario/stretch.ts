@@ -1,5 +1,5 @@
-// The stretch of a run between two inputs, and the line that brings a scenario exactly to its end: a moment that a person understands where one
-// comes there for the first time, otherwise a span of time, otherwise a count of events.
+// The events between two inputs, and the scenario line that advances exactly to their end. Prefers an occurrence that first happens at the
+// last event, then a duration, then an event count.
 import { nameOf, type Micros } from '../../base/units.ts';
 import type { CommonRecord } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -7,14 +7,14 @@ import { printCondition, type Condition } from './condition.ts';
 import { occurs, type Occurrence, type OccurrenceName } from './occurrences.ts';
 import { printMicros } from './words.ts';
 
-/** Longer waits are better told in time. */
+/** Longer intervals are expressed as a duration instead of an occurrence. */
 const MOST_EVENTS = 20_000;
 
 export class Stretch {
   private readonly from: Micros;
   private readonly records: CommonRecord[] = [];
 
-  /** `from`: the scenario's time when it begins. */
+  /** `from` is the scenario time at which the interval begins. */
   constructor(from: Micros) {
     this.from = from;
   }
@@ -23,7 +23,7 @@ export class Stretch {
     this.records.push(record);
   }
 
-  /** The lines that lead to time `at`, with everything executed that was seen. `world` is there, or one input on. */
+  /** Returns the lines that execute all recorded events and reach time `at`. `world` is at that point, or one input later. */
   lines(at: Micros, world: AnyWorld): readonly string[] {
     const { records } = this;
     const last = records.at(-1);
@@ -41,7 +41,7 @@ export class Stretch {
     return at > lastAt ? [steps, `run ${printMicros(at - lastAt)}`] : [steps];
   }
 
-  // Of all moments that its last event brought, the first in order that no event before it did.
+  // Returns the first occurrence of the last event that no earlier event in the interval also caused.
   private moment(last: CommonRecord): Condition | null {
     for (const moment of momentsOf(last))
       if (occurs(moment, last) && !this.records.some((r) => r !== last && occurs(moment, r))) return { kind: 'moment', moment };

@@ -1,4 +1,3 @@
-// Tables that a run begins with: what they say, and which no run leads to.
 import { describe, expect, it } from 'vitest';
 import { compareBallots, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -13,8 +12,8 @@ const opened = (lines: string): string => {
   return found.ok ? 'opens' : found.error;
 };
 
-describe('a table', () => {
-  it('is refused where no run leads to it, with the reason', () => {
+describe('initial acceptor state', () => {
+  it('is rejected with a reason if it is unreachable', () => {
     const cases: readonly (readonly [string, string])[] = [
       [
         'holds n1 promised 1.n1, voted 1 2.n1 x=1',
@@ -36,13 +35,13 @@ describe('a table', () => {
       expect(opened(`cluster 3 exact\n${lines}`)).toBe(`Line 3: no run of the protocol leads to this table: ${why}.`);
   });
 
-  it('may have a vote that has been replaced since', () => {
+  it('may depend on a vote that was later overwritten', () => {
     // n3 had voted for x=2 in 1.n2, and reported that when it promised 2.n3.
     const lines = 'holds n1 promised 2.n3, voted 1 1.n1 x=1\nholds n2 promised 1.n2\nholds n3 voted 1 2.n3 x=2';
     expect(opened(`cluster 3 exact\n${lines}`)).toBe('opens');
   });
 
-  it('stands before everything that happens, a line for each node', () => {
+  it('must precede all actions and have one line per node', () => {
     expect(opened('cluster 3 exact\nrun 5ms\nholds n1 promised 1.n1')).toBe(
       'Line 4: found what n1 holds after something has happened; expected it before that.',
     );
@@ -55,14 +54,14 @@ describe('a table', () => {
     expect(opened('cluster 3 exact\nholds n1 knows 1.n1')).toBe('Line 3: found “knows”; expected promised 3.n1, or voted 1 3.n1 x=4.');
   });
 
-  it('is written as the lines that it was read from', () => {
+  it('prints as the lines it was parsed from', () => {
     const lines = ['cluster n1 n2 n3', 'holds n1 promised 2.n3, voted 1 1.n1 x=1, voted 2 1.n1 no-op', 'holds n3 promised 2.n3'];
     const found = openScenario(lines.join('\n'));
     if (!found.ok) throw new Error(found.error);
     expect(printHeader(found.value.header)).toEqual(lines);
   });
 
-  it('that a run has come to is never refused', () => {
+  it('is never rejected if a real run reached it', () => {
     const tables = new Set<string>();
     for (let seed = 1; seed <= 60; seed++) {
       const config: Config = {
@@ -89,7 +88,7 @@ describe('a table', () => {
   });
 });
 
-/** What the disks of a world hold. */
+/** Extracts the acceptor states from a world's disks. */
 function tableOf(world: World): Held[] {
   return world.nodes.map(({ id, disk }) => {
     let promised: Ballot | null = null;
@@ -100,7 +99,7 @@ function tableOf(world: World): Held[] {
       if (promised === null || compareBallots(record.ballot, promised) > 0) promised = record.ballot;
       if (record.type !== 'vote') continue;
       const { slot, ballot, entry } = record;
-      // What tells commands apart is who sent them: here each has a value of its own.
+      // Commands are identified by their sender, so give each command a distinct value.
       const command = entry.type === 'commands' ? entry.commands[0]! : null;
       const value = command === null ? '' : `${command.session}-${command.sequence}`;
       votes.set(slot, { slot, ballot, operation: command === null ? null : { op: 'put', key: 'x', value } });
@@ -109,7 +108,7 @@ function tableOf(world: World): Held[] {
   });
 }
 
-it('a table is judged by the cluster’s own quorums and witnesses', () => {
+it("validates the initial state against the cluster's quorums and witnesses", () => {
   const refusal = (options: string): string => {
     const read = parseScenario(`cluster 3 ${options}\nholds n3 voted 1 1.n3 x=1\nholds n2 promised 1.n3`);
     return read.ok ? '' : read.error;

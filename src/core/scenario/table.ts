@@ -1,5 +1,5 @@
-// A run that begins with a table: what each acceptor has promised and voted for, as an exam or an incident report gives it. `holds` lines are read
-// here, and become disks. A table that no run of the protocol leads to is refused, with the reason.
+// Parses `holds` lines, which give each acceptor's initial promise and votes as an exam or incident report would, and converts them to
+// disks. A state that the protocol cannot reach is rejected with a reason.
 import { sameJson } from '../../base/json.ts';
 import { YOU, type NodeId, type Slot } from '../../base/units.ts';
 import { listNodes } from '../../base/words.ts';
@@ -14,21 +14,21 @@ import { takeOperation, unfit, Words } from './words.ts';
 export interface HeldVote {
   readonly slot: Slot;
   readonly ballot: Ballot;
-  /** Null: a no-op. */
+  /** Null for a no-op. */
   readonly operation: Operation | null;
 }
 
-/** What one acceptor holds. */
+/** The initial promise and votes of one acceptor. */
 export interface Held {
   readonly node: NodeId;
-  /** Null: the highest ballot that it has voted in. */
+  /** If null, the promise is the highest ballot that the acceptor has voted in. */
   readonly promised: Ballot | null;
   readonly votes: readonly HeldVote[];
 }
 
 const WANTED = 'promised 3.n1, or voted 1 3.n1 x=4';
 
-/** Reads `n1 promised 3.n1, voted 1 3.n1 x=4`, to the end of the line. */
+/** Parses `n1 promised 3.n1, voted 1 3.n1 x=4`, up to the end of the line. */
 export function takeHeld(words: Words): Held {
   const node = words.node();
   let promised: Ballot | null = null;
@@ -58,7 +58,7 @@ export function printHeld({ node, promised, votes }: Held): string {
   return `holds n${node} ${[...(promised === null ? [] : [`promised ${printBallot(promised)}`]), ...voted].join(', ')}`;
 }
 
-/** The disks that are such a table. Requires a possible one. */
+/** Builds the disks for the given acceptor states, which must be reachable. */
 export function disksOf(table: readonly Held[], nodes: number): readonly (readonly DiskRow[])[] {
   const operations = [
     ...new Set(table.flatMap((h) => h.votes.flatMap((v) => (v.operation === null ? [] : [printOperation(v.operation)])))),
@@ -85,7 +85,7 @@ export function disksOf(table: readonly Held[], nodes: number): readonly (readon
   });
 }
 
-/** The other way round; null where they hold more than a table says. */
+/** The inverse of `acceptorStatesToDisks`. Returns null if the disks contain more than `holds` lines can express. */
 export function tableOf(disks: readonly (readonly DiskRow[])[]): readonly Held[] | null {
   const table = disks.flatMap((rows, i): Held[] => {
     const votes: HeldVote[] = [];
@@ -102,12 +102,12 @@ export function tableOf(disks: readonly (readonly DiskRow[])[]): readonly Held[]
   return sameJson(disksOf(table, disks.length), disks) ? table : null;
 }
 
-/** What it has promised: a vote is a promise too (A3). */
+/** The acceptor's highest promise. A vote also counts as a promise [A3]. */
 function promiseOf({ promised, votes }: Held): Ballot | null {
   return votes.reduce<Ballot | null>((high, v) => (high === null || compareBallots(v.ballot, high) > 0 ? v.ballot : high), promised);
 }
 
-/** Why no run of the protocol leads to such a table; null: one may. */
+/** Explains why the protocol cannot reach these acceptor states. Returns null if they may be reachable. */
 export function whyImpossible(table: readonly Held[], nodes: number, config: Config = DEFAULT_CONFIG): string | null {
   for (const { node, promised, votes } of table) {
     const above = votes.find((v) => promised !== null && compareBallots(v.ballot, promised) > 0);
@@ -136,7 +136,7 @@ interface Vote {
   readonly value: string;
 }
 
-/** One slot: what each node voted for last, by node − 1. */
+/** Checks the reachability of one slot, given each node's latest vote (indexed by node ID - 1). */
 class SlotTable {
   private readonly slot: Slot;
   private readonly votes: readonly (Vote | null)[];
@@ -180,7 +180,8 @@ class SlotTable {
     return this.promises.flatMap((p, i) => (p !== null && compareBallots(p, ballot) >= 0 ? [i] : []));
   }
 
-  // L3. A node that has voted later may have reported a vote that is gone now: one in a ballot between, in which the value could be proposed too.
+  // [L3] A node that voted later may have reported a vote that has since been overwritten: a vote in an intermediate ballot in which the
+  // value could also be proposed.
   private canPropose(ballot: Ballot, value: string): boolean {
     const promised = this.promisedTo(ballot);
     return this.quorums.some((quorum) => {
@@ -205,7 +206,7 @@ class SlotTable {
     return this.votes.every((v) => v === null || !sameBallot(v.ballot, ballot) || v.value === value);
   }
 
-  // Of the ballots of one node with nothing in the table between them, one stands for all.
+  // Ballots of one node with no listed vote between them are equivalent, so one representative is enough.
   private between(low: Ballot, high: Ballot): readonly Ballot[] {
     const found: Ballot[] = [];
     const rounds = new Set([
@@ -223,7 +224,7 @@ class SlotTable {
   }
 }
 
-/** Every quorum of this size among so many nodes, by node − 1. */
+/** Lists every quorum of the given size, as zero-based node indexes. */
 function quorumsOf(nodes: number, size: number): readonly (readonly number[])[] {
   const found: number[][] = [];
   const add = (from: number, chosen: readonly number[]): void => {

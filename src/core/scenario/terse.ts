@@ -1,5 +1,5 @@
-// An event as one line of a golden scenario: time, who, what came, what followed, what was written and sent. For comparing by machine and
-// by eye; sentences for people are core/narration/describe.ts. Deterministic to the last character.
+// Formats an event as one deterministic line of golden scenario output: time, actor, trigger, effects, writes and sends. See
+// core/narration/describe.ts for prose descriptions.
 import { assertNever } from '../../base/assert.ts';
 import { isClient, nameOf, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import { printOperation } from '../../protocols/common/entry.ts';
@@ -12,7 +12,7 @@ import type { TraceLevel } from './directive.ts';
 import { terseRaftNote } from '../../protocols/raft/presentation/terse-raft.ts';
 import { printRecord } from '../../protocols/paxos/presentation/terse-records.ts';
 
-/** The event in one line, or null where the level leaves it out. */
+/** Returns null if the trace level omits the event. */
 export function terse(record: AnyRecord, level: TraceLevel, protocol: ProtocolName): string | null {
   if (level === 'none' || (level === 'protocol' && isRoutine(record))) return null;
   const actor = record.actor === 0 ? 'world' : nameOf(record.actor);
@@ -21,16 +21,16 @@ export function terse(record: AnyRecord, level: TraceLevel, protocol: ProtocolNa
   const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLead(record));
   const what = [head, did].filter((s) => s !== '').join(': ');
   const sent = terseSends(record, sends);
-  if (what === '' && sent === '') return null; // an input that its own line tells already
+  if (what === '' && sent === '') return null; // The input's own directive line already describes it.
   return `${printTime(record.at)} ${actor}${what === '' ? '' : ` ${what}`}${sent === '' ? '' : ` → ${sent}`}`;
 }
 
-/** Milliseconds, to the microsecond. */
+/** Formats a time in milliseconds with microsecond precision. */
 export const printTime = (at: Micros): string => (at / 1000).toFixed(3);
 
 const isLead = (r: AnyRecord): boolean => r.notes.some((n) => n.kind === 'lead');
 
-// Heartbeats that bring nothing new, timers that do nothing: the ticking of the clock.
+// Routine events are heartbeats that change nothing and timers that have no effect.
 function isRoutine(r: AnyRecord): boolean {
   const { happening: h } = r;
   if (r.notes.length > 0 || r.written.length > 0 || r.worldNotes.some((n) => n.kind !== 'sync-begins')) return false;
@@ -61,7 +61,7 @@ function terseHappening(h: Happening<AnyProtocol>): string {
   }
 }
 
-/** What became of a message by hand; that it is dropped, its note says. */
+/** Labels for manual actions on a message. A drop is reported by its world note instead. */
 const ON_FLIGHT = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
 const LOST = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
 
@@ -70,7 +70,7 @@ const NOTES: Readonly<Record<ProtocolName, { print(n: AnyNote): string }>> = {
   raft: { print: terseRaftNote },
 };
 
-// Where an input concerns several nodes, each says whose its notes are.
+// If an input affects several nodes, each note is prefixed with its node.
 function terseNotes(r: AnyRecord, protocol: ProtocolName): string[] {
   return r.notes.map((n, i) => (r.noteActors === null ? '' : `${nameOf(r.noteActors[i]!)} `) + NOTES[protocol].print(n));
 }
@@ -123,7 +123,7 @@ function terseWorldNote(n: WorldNote<AnyProtocol>): string {
   }
 }
 
-// One message to several is told once.
+// A message sent to several receivers is printed once.
 function terseSends(r: AnyRecord, sent: readonly AnyFlight[]): string {
   const groups: { readonly message: AnyMessage; readonly from: Address; readonly to: string[] }[] = [];
   for (const f of sent) {

@@ -29,7 +29,7 @@ function run(...lines: readonly string[]): string[] {
   return output;
 }
 
-describe('a line means what it says', () => {
+describe('every word of a line takes effect', () => {
   it.each([
     ['drop Accept 1 from n1 to n2', 'drop Accept 1 n1 -> n2'],
     ['drop Accept to n2 from n1 1', 'drop Accept 1 n1 -> n2'],
@@ -68,7 +68,7 @@ describe('a line means what it says', () => {
   });
 });
 
-describe('a line that would be half read is rejected', () => {
+describe('rejects a line that would be parsed only in part', () => {
   it.each([
     ['drop Accept 1 2', '“2”; expected only one slot'],
     ['drop Accept 1..3 1', '“1”; expected only one slot'],
@@ -168,7 +168,7 @@ describe('inserting a word', () => {
     const argument = fc.constantFrom(...LINES.flatMap((line) => line.slice(line[0] === 'expect' ? 2 : 1)));
     fc.assert(
       fc.property(fc.constantFrom(...LINES), argument, (line, word) => {
-        fc.pre(!line.includes(word)); // repeating a value loses nothing
+        fc.pre(!line.includes(word)); // Repeating a value does not change the meaning.
         const original = parse(line.join(' '));
         for (const text of insertions(line, word)) {
           const changed = parse(text);

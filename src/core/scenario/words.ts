@@ -1,11 +1,11 @@
-// The words of the scenario language: nodes, ballots, times, shares, operations, read one after another from a line. What does not fit is
-// an `ParseError` that says found and wanted; it never leaves this folder: `attempt` makes a refusal of it. Nothing here knows a directive.
+// Tokenizer and value parsers for the scenario language: nodes, ballots, durations, percentages and operations. Invalid input throws a
+// `ParseError`, which `tryParse` converts to a `Result` before it leaves this folder.
 import { refuse, ok, type Result } from '../../base/result.ts';
 import { ms, YOU, type Address, type Micros, type NodeId, type Slot } from '../../base/units.ts';
 import { termBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { printOperation, type Operation } from '../../protocols/common/entry.ts';
 
-/** A text does not fit; the message says what was found and what was expected. */
+/** Thrown for invalid scenario text. The message gives the found and the expected text. */
 export class ParseError extends Error {
   override readonly name = 'ParseError';
 }
@@ -14,7 +14,7 @@ export function unfit(found: string | undefined, wanted: string): never {
   throw new ParseError(`${found === undefined || found === '' ? 'nothing' : `“${found}”`}; expected ${wanted}`);
 }
 
-/** The value, or a refusal with `where` before what did not fit. */
+/** Runs a parser and converts a `ParseError` to an error result prefixed with the location `where`. */
 export function attempt<T>(where: string, read: () => T): Result<T> {
   try {
     return ok(read());
@@ -40,13 +40,13 @@ export class LineSettings {
 const MAX_NODES = 99;
 const MAX_SLOT = 1_000_000_000;
 
-/** A line's words, taken from the left. */
+/** Reads the whitespace-separated words of one line from left to right. */
 export class Words {
   private readonly list: readonly string[];
   private next = 0;
   private readonly nodes: number;
 
-  /** `nodes`: how many the cluster has, where that is known. */
+  /** `nodes` is the cluster size, if known. Node names are validated against it. */
   constructor(text: string, nodes = MAX_NODES) {
     this.list = text
       .trim()
@@ -70,7 +70,7 @@ export class Words {
     return word;
   }
 
-  /** Takes these words if they come next. */
+  /** Consumes these words if they come next. */
   takeIf(...words: readonly string[]): boolean {
     if (!words.every((w, i) => this.peek(i) === w)) return false;
     this.next += words.length;
@@ -92,7 +92,7 @@ export class Words {
     return readNode(word, this.nodes) ?? unfit(word, this.nodesWanted());
   }
 
-  /** The node that comes next, or null where something else does. */
+  /** Reads a node, or returns null if the next word is not a node name. */
   nodeIf(): NodeId | null {
     const word = this.peek();
     if (word === undefined || !/^n\d+$/.test(word)) return null;
@@ -108,7 +108,7 @@ export class Words {
     return this.count('a slot, as 14', 1, MAX_SLOT);
   }
 
-  /** `7..19`: the first and the last. */
+  /** Reads an inclusive slot range such as `7..19`. */
   slots(): readonly [Slot, Slot] {
     const wanted = 'slots, as 7..19, the lower first';
     const word = this.take(wanted);
@@ -159,7 +159,7 @@ export function readBallot(word: string): Ballot | null {
   return b === null ? null : { round: Number(b[1]), node: Number(b[2]) };
 }
 
-/** `150us`, `3ms`, `2.5s`: whole microseconds. */
+/** Parses a duration such as `150us`, `3ms` or `2.5s` into integer microseconds. */
 export function readMicros(word: string): Micros | null {
   const t = /^(\d{1,9}(?:\.\d{1,6})?)(us|µs|ms|s)$/.exec(word);
   if (t === null) return null;
@@ -167,16 +167,16 @@ export function readMicros(word: string): Micros | null {
   return t[2] === 's' ? ms(n * 1000) : t[2] === 'ms' ? ms(n) : Number.isInteger(n) ? n : null;
 }
 
-/** What stands in a slot that holds no command. */
+/** The keyword for a slot that holds no command. */
 export const NO_OP = 'no-op';
 
-/** `3ms`, `150us`, `2s`: the shortest that is exact. */
+/** Formats a duration in the largest unit that gives an integer, such as `150us`, `3ms` or `2s`. */
 export function printMicros(micros: Micros): string {
   if (micros % 1000 !== 0) return `${micros}us`;
   return micros % 1_000_000 === 0 && micros > 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`;
 }
 
-/** `5%` or `300ppm`, in parts per million. */
+/** Parses `5%` or `300ppm` into parts per million. */
 export function readPpm(word: string): number | null {
   const share = /^(\d{1,7}(?:\.\d{1,4})?)(%|ppm)$/.exec(word);
   if (share === null) return null;
@@ -186,7 +186,7 @@ export function readPpm(word: string): number | null {
 
 const OPERATIONS = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if absent';
 
-/** `x=4`, `x?` or `get x`, `del x`, `delete x` or `x×`, `x=4 if v2`, `x=4 if absent`. */
+/** Reads an operation: `x=4`, `x?` or `get x`, `del x`, `delete x` or `x×`, `x=4 if v2`, `x=4 if absent`. */
 export function takeOperation(words: Words): Operation {
   const first = words.take(OPERATIONS);
   if (first === 'get') return { op: 'get', key: readKey(words.take('a key, as x')) };

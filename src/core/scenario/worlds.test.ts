@@ -1,5 +1,5 @@
-// The ready worlds: each opens through the real engine at the moment that its title promises (its own `expect` says which), goes on from
-// there without a violation, and the broken ones with the one that they are there for.
+// Each built-in scenario must open in the state that its `expect` line describes and continue without a violation, unless it is meant to
+// demonstrate that violation.
 import { describe, expect, it } from 'vitest';
 import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
 import type { AnyRecord, Violation } from '../sim/events.ts';
@@ -19,7 +19,7 @@ const BROKEN: Readonly<Record<string, string>> = {
   'runs-twice': 'I8',
   'raft-figure-8': 'R4',
 };
-/** What comes after the opening, if nobody does anything: condition by condition. */
+/** The conditions that must hold, in order, when each scenario continues without inputs. */
 const COMES: Readonly<Record<string, readonly string[]>> = {
   calm: ['election', 'applied 3 everywhere'],
   'nine-nodes': ['applied 8 everywhere'],
@@ -99,7 +99,7 @@ const opened = (text: string): OpenedScenario => {
   return o.value;
 };
 
-/** As the worker opens it: header and journal, executed up to the start. */
+/** Replays the header and journal up to the starting event, as the worker does. */
 function executed(o: OpenedScenario): { world: AnyWorld; checks: AnyChecks; violation: Violation | null } {
   const world = makeAnyWorld(o.header);
   const checks = makeChecks(world);
@@ -113,8 +113,8 @@ function executed(o: OpenedScenario): { world: AnyWorld; checks: AnyChecks; viol
   return { world, checks, violation };
 }
 
-describe('the list', () => {
-  it('has a title, a group, a sentence and something to try for each, and the scenario reads them alike', () => {
+describe('the list of built-in scenarios', () => {
+  it("has a title, group, description and suggestions that match the parser's result", () => {
     for (const w of WORLDS) {
       const s = parseScenario(w.text);
       if (!s.ok) throw new Error(`${w.id}: ${s.error}`);
@@ -130,8 +130,8 @@ describe('the list', () => {
   });
 });
 
-describe('each world', () => {
-  it.each(WORLDS.map((w) => [w.id, w] as const))('%s opens where it says, and goes on as it should', (id, w) => {
+describe('each built-in scenario', () => {
+  it.each(WORLDS.map((w) => [w.id, w] as const))('%s opens in the expected state and continues as expected', (id, w) => {
     const o = opened(w.text);
     expect(o.violation).toBeNull();
     const { world, checks, violation } = executed(o);
@@ -142,7 +142,7 @@ describe('each world', () => {
     expect(found?.invariant ?? 'none').toBe(BROKEN[id] ?? 'none');
   });
 
-  it('the first one has something in flight; within two and a half seconds at 1/20 somebody is elected', () => {
+  it('the default scenario starts with messages in flight and elects a leader within 2.5 s at 1/20 speed', () => {
     const o = opened(DEFAULT_WORLD.text);
     const { world } = executed(o);
     expect(world.flights().length).toBeGreaterThan(3);
@@ -154,22 +154,22 @@ describe('each world', () => {
   });
 });
 
-describe('unsafe by configuration', () => {
-  it('early answers: pulling the plug takes votes that have been sent', () => {
+describe('unsafe configurations', () => {
+  it('with replies before the sync, a power failure loses votes that were already sent', () => {
     const { world, checks } = executed(opened(WORLDS.find((w) => w.id === 'early-answers')!.text));
     for (let i = 0; i < 200; i++) expect(checks.observe(world.step()!, world)).toBeNull();
     while (world.nodes.every((n) => n.disk.durable === n.disk.rows.length)) expect(checks.observe(world.step()!, world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'power-failure' }, world.now), world)?.invariant).toMatch(/^I[49]$/);
   });
 
-  it('a battery that has failed: a crash takes what the node has sent', () => {
+  it('after a battery failure, a crash loses state that the node has already sent', () => {
     const { world, checks } = executed(opened(WORLDS.find((w) => w.id === 'disk-battery')!.text));
     expect(checks.observe(world.apply({ kind: 'battery-failure', node: 2 }, world.now), world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'crash', node: 2 }, world.now), world)?.invariant).toMatch(/^I[49]$/);
   });
 });
 
-/** At least 5,000 events, in which the conditions come one after another; ends at a violation. */
+/** Runs up to 5,000 events, stopping at a violation, and asserts that the conditions hold in order. */
 function goOn(world: AnyWorld, checks: AnyChecks, comes: readonly string[]): Violation | null {
   const left = comes.map((text) => {
     const c = parseCondition(text);
@@ -179,7 +179,7 @@ function goOn(world: AnyWorld, checks: AnyChecks, comes: readonly string[]): Vio
   let found: Violation | null = null;
   for (let i = 0; i < 5_000 && found === null; i++) {
     const record: AnyRecord | null = world.step();
-    if (record === null) break; // nobody delivers anything
+    if (record === null) break; // No events are pending when delivery is manual.
     found = checks.observe(record, world);
     while (left.length > 0 && holds(left[0]!, record, world, found)) left.shift();
   }

@@ -1,5 +1,5 @@
-// The ready worlds: each a scenario's text, run by the real engine when it is opened. The page lists them by their own `title`, `group`, `about`
-// and `try` lines, which are read here without the engine, so that the list costs little.
+// The built-in scenarios. Their `title`, `group`, `about` and `try` lines are extracted here without the engine, so that listing them is
+// cheap.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { BROKEN_ON_PURPOSE_WORLDS } from './worlds/broken-on-purpose.ts';
 import { CHECKPOINTS_AND_RECOVERY_WORLDS } from './worlds/checkpoints-and-recovery.ts';
@@ -16,20 +16,20 @@ import { THROUGHPUT_WORLDS } from './worlds/throughput.ts';
 import { VARIANTS_WORLDS } from './worlds/variants.ts';
 
 export interface ReadyWorld {
-  /** In addresses: `leader-dies`. */
+  /** The ID used in URLs, such as `leader-dies`. */
   readonly id: string;
   readonly title: string;
-  /** One heading of the list. */
+  /** The heading under which the scenario is listed. */
   readonly group: string;
-  /** A sentence or two: what one will see. */
+  /** A description of one or two sentences. */
   readonly about: string;
-  /** What to try, a sentence each. */
+  /** Suggestions for the user, one sentence each. */
   readonly tries: readonly string[];
-  /** The scenario, for `open-scenario`. */
+  /** The scenario source, for `open-scenario`. */
   readonly text: string;
 }
 
-/** All of them, in the order of the list; worlds of a group stand together. */
+/** All built-in scenarios in display order. Scenarios of the same group are adjacent. */
 export const WORLDS: readonly ReadyWorld[] = [
   START_HERE_WORLDS,
   LEADERS_WORLDS,
@@ -46,10 +46,10 @@ export const WORLDS: readonly ReadyWorld[] = [
   RAFT_WORLDS,
 ].flatMap((group) => Object.entries(group).map(([id, text]) => readyWorld(id, text)));
 
-/** What is begun where nothing is stored. */
+/** The scenario that opens when no run is stored. */
 export const DEFAULT_WORLD: ReadyWorld = WORLDS.find((w) => w.id === 'leader-dies')!;
 
-/** The scenario of the ready world with this id. */
+/** Returns the source of the built-in scenario with this ID. */
 export function worldText(id: string): Result<string> {
   const world = WORLDS.find((w) => w.id === id);
   return world === undefined

@@ -1,4 +1,4 @@
-// What the search finds, made smaller and written as a scenario, gives the same violation when the text is run; and the text is one to read.
+// A violating run from the search, once shrunk and written as a scenario, must reproduce the same violation.
 import { describe, expect, it } from 'vitest';
 import { SWITCH_NAMES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
 import { PAXOS_SEEDS } from '../search/known-seeds-testing.ts';
@@ -15,10 +15,10 @@ function violatingRun(name: SwitchName, seed: number): Found {
   return { header, journal, violation: violation! };
 }
 
-describe('a found run as a scenario', () => {
+describe('writing a violating run as a scenario', () => {
   for (const name of SWITCH_NAMES)
     for (const [i, seed] of PAXOS_SEEDS[name].any.entries())
-      it(`${name}, seed ${seed}: the text gives the same violation`, { tags: [i === 0 ? 'slow' : 'soak'] }, () => {
+      it(`${name}, seed ${seed}: the scenario reproduces the violation`, { tags: [i === 0 ? 'slow' : 'soak'] }, () => {
         const small = shrink(violatingRun(name, seed), SHRINK_ATTEMPTS);
         const written = toScenario(small);
         if (!written.ok) throw new Error(written.error);
@@ -35,7 +35,7 @@ describe('a found run as a scenario', () => {
         expect(written.value).toContain(`break=${name}`);
       });
 
-  it('is refused, with a sentence, where the run began with disks of an earlier one', () => {
+  it('fails with an error message if the run started from the disks of an earlier run', () => {
     const found = violatingRun('own-value', PAXOS_SEEDS['own-value'].any[0]);
     const written = toScenario({ ...found, header: { ...found.header, disks: [[], [], []] } });
     expect(written).toMatchObject({ ok: false, error: expect.stringMatching(/disks of an earlier run.*empty disks/) });

@@ -1,5 +1,5 @@
-// A found run as a scenario that a person can read, and that gives the same violation when it is run: the cluster with what differs from the
-// defaults, and what was done. What the language cannot express is refused with a sentence.
+// Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
+// the scenario language cannot express the run.
 import { refuse, type Result } from '../../base/result.ts';
 import { makeChecks } from '../checks/any-checks.ts';
 import type { Violation } from '../sim/events.ts';
@@ -10,28 +10,27 @@ import { printHeader } from './print-directive.ts';
 import { Retelling } from './retelling.ts';
 import { attempt } from './words.ts';
 
-/** A run that ends in a violation. */
 export interface FoundRun {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly violation: Violation;
 }
 
-/** Its text; run and compared before it is given out. */
+/** Returns the scenario text, after running it to verify that it reproduces the violation. */
 export function toScenario(found: FoundRun, title = `${found.violation.invariant} is violated`): Result<string> {
   const written = attempt('The run', () => withEngine(write(found, title)));
   if (!written.ok) return written;
   const opened = openScenario(written.value);
   if (!opened.ok) return opened;
   const { violation } = opened.value;
-  // Judged over all that the clients saw, it stops no run: the scenario shows the run, and says so.
+  // I10 can be detected on the complete client history without stopping the run. The scenario then notes this in a comment.
   if (violation === null && isWhole(found)) return written;
   if (violation === null || !isSame(violation, found.violation))
     return refuse('The run, written as a scenario, does not end in the same violation.');
   return written;
 }
 
-/** What a run that a search found is called, when it has been made smaller. */
+/** Returns the title for a shrunk run that the search found. */
 export function foundTitle({ header, violation }: FoundRun, seed: number): string {
   const { switches } = header.config;
   const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
@@ -63,7 +62,7 @@ function write(found: FoundRun, title: string): string {
   ].join('\n');
 }
 
-/** What is done in the run up to its violation, and whether a check stops it there. */
+/** Transcribes the run up to its violation. `stopped` is true if an invariant check stops the run there. */
 function retell({ header, journal, violation }: FoundRun): { readonly lines: readonly string[]; readonly stopped: boolean } {
   const found: { first: Violation | null } = { first: null };
   const run = new Retelling(header, (record, world) => {

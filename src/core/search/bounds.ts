@@ -1,19 +1,20 @@
-// How far the explorer goes: what may still happen beside messages that arrive, in any order, late or never. Each field is a number of times.
+// Limits of an exploration. Messages can always arrive in any order, late or never; every other kind of action is limited to a number of
+// occurrences.
 import { refuse, ok, type Result } from '../../base/result.ts';
 import type { Slot } from '../../base/units.ts';
 
-/** What is counted along a history. */
+/** The kinds of action that are counted along each execution path. */
 export const FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
 export type Fault = (typeof FAULTS)[number];
 
 export interface Bounds extends Readonly<Record<Fault, number>> {
-  /** A history ends where something stands in a slot above this one. */
+  /** A path ends when a slot above this one is used. */
   readonly slots: Slot;
-  /** Different states at most: what is kept of each takes memory. */
+  /** Maximum number of distinct states. Limits memory use. */
   readonly states: number;
 }
 
-/** A label, and one sentence. */
+/** The label and one-sentence description of each fault kind. */
 export const FAULT_WORDS: Readonly<Record<Fault, { readonly label: string; readonly does: string }>> = {
   candidacies: { label: 'Time-outs', does: 'A node hears nothing from a leader in time, and starts an election.' },
   crashes: { label: 'Crashes', does: 'A node crashes, with or without what it wrote last. Whoever is down may come back at any time.' },
@@ -24,7 +25,7 @@ export const FAULT_WORDS: Readonly<Record<Fault, { readonly label: string; reado
   timers: { label: 'Other timers', does: 'A node sends a heartbeat, sends something again, asks for entries, or takes a checkpoint.' },
 };
 
-/** The most of each: it is kept in four bits. */
+/** Each fault counter is stored in four bits. */
 export const MOST_OF_A_FAULT = 15;
 export const MOST_STATES = 20_000_000;
 export const DEFAULT_STATES = 2_000_000;
@@ -39,7 +40,7 @@ export const NO_FAULTS: Readonly<Record<Fault, number>> = {
   waits: 0,
 };
 
-/** Whether the bounds can be kept; the refusal says what was expected. */
+/** Validates the bounds. The error message gives the allowed range. */
 export function checkBounds(b: Bounds): Result<Bounds> {
   const fits = (n: number, least: number, most: number): boolean => Number.isSafeInteger(n) && n >= least && n <= most;
   for (const f of FAULTS)
@@ -50,7 +51,7 @@ export function checkBounds(b: Bounds): Result<Bounds> {
 }
 
 const BITS = 4;
-/** How often the fault has come, of all that are counted in `used`. */
+/** Extracts one fault's count from the packed counters `used`. */
 export const timesOf = (used: number, f: Fault): number => (used >> (FAULTS.indexOf(f) * BITS)) & MOST_OF_A_FAULT;
-/** The same after one more. */
+/** The value to add to the packed counters to increment one fault's count. */
 export const oneMore = (f: Fault): number => 1 << (FAULTS.indexOf(f) * BITS);

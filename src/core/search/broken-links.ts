@@ -1,10 +1,10 @@
-// Ways in which the fault programme breaks the network.
+// Network partitions for the random fault generator.
 import { below, chance, type Stream } from '../../base/prng.ts';
 import type { NodeId } from '../../base/units.ts';
 import type { Input } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
-// Each reaches its neighbours only.
+// Returns the link cuts that leave each node connected only to its neighbors in the list.
 export const chained = (nodes: readonly NodeId[]): readonly Input[] =>
   nodes.flatMap((from, i) => nodes.flatMap((to, j): Input[] => (Math.abs(i - j) > 1 ? [{ kind: 'cut', from, to }] : [])));
 

@@ -1,6 +1,6 @@
-// The fault programme of a seed: what is done to the world, and when. It looks at the world to strike where it hurts: a node whose write is
-// not synced, a leader that has just taken over, the Accepts of one slot but for one. What it does is inputs, so a run replays from its
-// journal alone. Each seed leaves out some kinds of fault (swarm testing), so that no kind drowns the others.
+// Generates the faults for one seed. It inspects the world to target weak points: a node with unsynced writes, a new leader, or all but one
+// of a slot's Accepts. Faults are ordinary inputs, so a run replays from its journal alone. Each seed omits some fault kinds (swarm
+// testing), so that no kind masks the others.
 import { below, chance, cloneStream, makeStream, pick, type Stream } from '../../base/prng.ts';
 import type { NodeId } from '../../base/units.ts';
 import type { EventRecord, Flight as FlightOf } from '../sim/events.ts';
@@ -16,7 +16,7 @@ import { drawSetting } from './settings.ts';
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
 
-/** The kinds of trouble, with their weights. */
+/** Fault kinds and their relative weights. */
 const ACTS = [
   ['crash', 10],
   ['bounce', 10],
@@ -49,17 +49,17 @@ const ACTS = [
   ['free-disk', 3],
 ] as const;
 
-/** Only where the absence of a rule shows by them. */
+/** Faults that are injected only when a rule switch needs them to expose a violation. */
 const RARE = ['alone', 'late-heartbeat'] as const;
 
 export type Act = (typeof ACTS)[number][0] | (typeof RARE)[number];
 
-/** Trouble in several steps that a protocol brings for itself. It may ask for other members. */
+/** A protocol-specific multi-step fault. It may change the cluster membership. */
 export type Plot = (world: AnyWorld, s: Stream) => Story;
-/** Where there are plots, so many faults in a million are one. */
+/** Probability, in parts per million, that a fault is a multi-step script, if the seed has any. */
 const PLOT_PPM = 200_000;
 
-/** Where the absence of a rule shows, if random trouble alone seldom goes there. */
+/** Faults to favor for each rule switch that uniformly random faults rarely expose. */
 const WHERE_IT_SHOWS: Partial<Record<AnySwitch, readonly Act[]>> = {
   'read-without-quorum': ['depose', 'heal'],
   'no-drift-bound': ['depose', 'heal', 'campaign'],
@@ -68,36 +68,36 @@ const WHERE_IT_SHOWS: Partial<Record<AnySwitch, readonly Act[]>> = {
   'follow-old-leader': ['late-heartbeat'],
 };
 const WANTED = 6;
-/** So long may a lease last, and the election after it. */
+/** Number of events to wait for a lease to expire and a new election to finish. */
 const LEASE_EVENTS = 300;
 
-/** Every kind is left out with this chance; what ends trouble is never left out. */
+/** Probability that a seed omits a fault kind. Recovery actions are never omitted. */
 const LEFT_OUT_PPM = 350_000;
-/** One fault in so many is followed by all being put right. */
+/** Probability that all failures are repaired instead of injecting another fault. */
 const RELIEF_PPM = 120_000;
 const ALWAYS: readonly Act[] = ['restart', 'resume', 'heal', 'free-disk'];
-/** Nodes at most, those that were added counted. */
+/** Maximum cluster size, including added nodes. */
 const MOST_NODES = 9;
 
-/** One seed's trouble. One owner; used up as the run goes. */
+/** Injects the random faults for one seed. Stateful; use one instance per run. */
 export class Chaos {
   private readonly stream: Stream;
   private readonly acts: readonly Act[];
   private readonly meanGap: number;
-  /** Chances, in a million, to strike a node right after it wrote, synced, or came to lead. */
+  /** Probabilities, in parts per million, of targeting a node right after it writes, syncs or becomes leader. */
   private readonly afterWrite: number;
   private readonly afterSync: number;
   private readonly afterLead: number;
   private readonly harmed = new Set<NodeId>();
   private reconfigured: boolean;
-  /** Leases outlive themselves under a leader whose clock is slow. */
+  /** Prefer the node with the slowest clock as leader, so that it uses its lease after the lease expires elsewhere. */
   private readonly wantsSlow: boolean;
   private gap: number;
-  /** Trouble in several steps; nothing else comes meanwhile. */
+  /** The multi-step fault in progress. No other faults are injected until it ends. */
   private story: Story | null = null;
   private readonly plots: readonly Plot[];
 
-  /** `without`: kinds of trouble that mean nothing to the protocol. */
+  /** `without` lists fault kinds that do not apply to the protocol. */
   constructor(seed: number, switches: readonly AnySwitch[] = [], without: readonly Act[] = [], plots: readonly Plot[] = []) {
     this.plots = plots;
     this.reconfigured = plots.length > 0;
@@ -116,7 +116,7 @@ export class Chaos {
     this.stream = cloneStream(s);
   }
 
-  /** What is done to the world after this event, in order; usually nothing. */
+  /** Returns the inputs to apply after this event, in order. Usually empty. */
   after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly Input[] {
     const next = this.story?.next();
     if (next?.done === true) this.story = null;
@@ -134,7 +134,7 @@ export class Chaos {
     return this.act(pick(this.stream, this.acts), world);
   }
 
-  // Where no majority is up, or links are cut, nothing happens that a check could see: now and then all is put right.
+  // Repairs all failures. A cluster without a connected majority does nothing that the checks could observe.
   private relief(world: AnyWorld): readonly Input[] {
     const mended: Input[] = world.network.cuts().length > 0 ? [{ kind: 'heal' }] : [];
     const full = world.nodes.filter((n) => n.disk.full).map((n): Input => ({ kind: 'free-disk', node: n.id }));
@@ -154,7 +154,7 @@ export class Chaos {
     return [];
   }
 
-  // Down, and half of the time up again at once.
+  // Crashes a node, and restarts it immediately half of the time.
   private down(node: NodeId): readonly Input[] {
     const crash: Input = { kind: 'crash', node };
     return chance(this.stream, 500_000) ? [crash, { kind: 'restart', node }] : [crash];
@@ -232,7 +232,7 @@ export class Chaos {
     }
   }
 
-  // Somebody whose memory holds what the disk does not, or the leader, or anybody.
+  // Picks a node to target, preferring nodes with unsynced writes, then leaders and candidates.
   private target(up: readonly SimNode[]): NodeId | undefined {
     if (up.length === 0) return undefined;
     const s = this.stream;
@@ -263,7 +263,7 @@ export class Chaos {
     ];
   }
 
-  // One message waits at its receiver, or one that waits there arrives: long after all that was sent with it.
+  // Holds a message at its receiver, or delivers a held message long after those sent with it.
   private hold(world: AnyWorld): readonly Input[] {
     const s = this.stream;
     const waiting = held(world);
@@ -272,7 +272,7 @@ export class Chaos {
     return others.length === 0 ? [] : [{ kind: 'hold', flight: pick(s, others).id }];
   }
 
-  // Of what the node has under way in one slot, or to be elected, all but one is lost or late.
+  // Drops or delays all but one of the node's in-flight messages for one slot or election.
   private thin(world: AnyWorld, node: NodeId): readonly Input[] {
     const s = this.stream;
     const mine = world.flights().filter((f) => f.from === node && slotOf(f) !== null);
@@ -286,7 +286,8 @@ export class Chaos {
     return group.filter((f) => f !== kept).map((f) => (late ? { kind: 'delay', flight: f.id, byMicros } : { kind: 'drop', flight: f.id }));
   }
 
-  // Whoever leads is cut off, another loses what it had not synced, a third stands: what the first had chosen must be found by two who may not know.
+  // Isolates the leader, restarts a second node to drop its unsynced writes, and makes a third campaign. The remaining quorum must recover
+  // the chosen values.
   private usurp(world: AnyWorld, up: readonly SimNode[]): readonly Input[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
@@ -307,7 +308,7 @@ export class Chaos {
     ];
   }
 
-  // Other members, all of them with whole disks: one more, one less, one for another, or anything.
+  // Adds, removes or replaces a member, or picks a random membership. Uses only nodes with intact disks.
   private reconfigure(world: AnyWorld): readonly Input[] {
     const s = this.stream;
     const now = membersOf(world);
@@ -323,7 +324,7 @@ export class Chaos {
     ];
   }
 
-  // Whoever leads is cut off with a minority, clients still reaching it, and another stands among the rest: two who think that they lead.
+  // Creates two leaders: partitions the leader into a minority that clients can still reach, while the majority elects another.
   private depose(world: AnyWorld, up: readonly SimNode[]): readonly Input[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
@@ -332,11 +333,11 @@ export class Chaos {
     const companion = world.nodes.length >= 5 && chance(s, 300_000) ? [others.splice(below(s, others.length), 1)[0]!] : [];
     const groups = [[leader.id, ...companion], world.nodes.map((n) => n.id).filter((n) => n !== leader.id && !companion.includes(n))];
     const campaign: Input = { kind: 'campaign', node: pick(s, others) };
-    if (this.wantsSlow) this.gap = LEASE_EVENTS; // left alone until leases have run out
+    if (this.wantsSlow) this.gap = LEASE_EVENTS; // Inject nothing until the leases expire.
     return [{ kind: 'partition', groups }, ...(chance(s, 500_000) ? [campaign] : [])];
   }
 
-  // Members change, and the leadership with them: a second change, or another leader, before the first governs.
+  // Starts a reconfiguration, then a second reconfiguration or a leader change before the first takes effect.
   private reshape(world: AnyWorld, up: readonly SimNode[]): readonly Input[] {
     const s = this.stream;
     const first = this.reconfigure(world);
@@ -348,13 +349,13 @@ export class Chaos {
     return [...first, ...then];
   }
 
-  // At most a minority of the disks: with more gone, no protocol could go on.
+  // Loses or corrupts a disk. Limited to a minority of members, since no protocol survives more.
   private harm(act: 'lose-disk' | 'damage', world: AnyWorld): readonly Input[] {
     const s = this.stream;
     const members = membersOf(world);
     const whole = world.nodes.filter((n) => !this.harmed.has(n.id) && n.disk.durable > 1);
     const gone = members.filter((m) => this.harmed.has(m)).length;
-    // Once other members were asked for, two majorities may be needed: the disks are left alone.
+    // After a reconfiguration two majorities may be needed, so no more disks are harmed.
     if (whole.length === 0 || gone + 1 > (members.length - 1) >> 1 || this.reconfigured) return [];
     const n = pick(s, whole);
     this.harmed.add(n.id);
@@ -364,7 +365,7 @@ export class Chaos {
   }
 }
 
-/** The members by the newest configuration that any node has applied. */
+/** Returns the members of the newest configuration that any node has applied. */
 export function membersOf(world: AnyWorld): readonly NodeId[] {
   let newest = world.rules.membersBy(world.nodes[0]!.node);
   for (const n of world.nodes) {
@@ -379,7 +380,7 @@ const slowest = (world: AnyWorld): NodeId => world.nodes.reduce((a, b) => (b.clo
 const held = (world: AnyWorld): readonly Flight[] => world.flights().filter((f) => f.waits === true);
 const delivered = ({ id }: Flight): Input => ({ kind: 'deliver', flight: id });
 
-/** The slot that the message proposes in; 0: it is for an election; null: neither. */
+/** Returns the slot that the message proposes in, 0 for an election message, or null otherwise. */
 function slotOf({ message: m }: Flight): number | null {
   if (m.type === 'Accept') return m.slot;
   if (m.type === 'AppendEntries') return m.entries.length === 0 ? null : m.prevIndex + 1;

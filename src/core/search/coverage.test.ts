@@ -1,17 +1,17 @@
-// Coverage marks: each is counted where it belongs, and a few hundred seeds come to nearly all corners. (All 20,000: `npm run fuzz`.)
+// A few hundred seeds should reach nearly all coverage points. `npm run fuzz` runs all 20,000.
 import { describe, expect, it } from 'vitest';
 import { Coverage, MARKS } from './coverage.ts';
 import { replayRun, runSeed } from './run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 
-describe('coverage marks', () => {
-  it('have names of their own', () => {
+describe('coverage points', () => {
+  it('have unique names', () => {
     expect(new Set(MARKS).size).toBe(MARKS.length);
     expect(MARKS.length).toBeGreaterThan(50);
   });
 
-  it('are counted from records alone: a calm run comes to few of them, and the same twice', () => {
+  it('are counted deterministically, and a fault-free run reaches few of them', () => {
     const counts = (): Readonly<Record<string, number>> => {
       const world = makeWorld({ config: DEFAULT_CONFIG });
       const coverage = new Coverage();
@@ -23,7 +23,7 @@ describe('coverage marks', () => {
     expect(counts()['A5: a leader steps down']).toBeUndefined();
   });
 
-  it('200 seeds come to nearly all corners, every mark that is counted being a known one', { tags: ['slow'] }, () => {
+  it('200 seeds reach nearly all coverage points and report no unknown ones', { tags: ['slow'] }, () => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= 200; seed++) {
       const outcome = runSeed(seed);

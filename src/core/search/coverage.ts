@@ -1,5 +1,5 @@
-// Coverage marks: how often a search came to the corners that rules are written for. Read off the records of events from outside, as the checks
-// are, so that the protocol knows nothing of them. A mark that stays at zero says that a search proves nothing about that corner.
+// Counts how often a search reaches the corner cases that the protocol rules exist for. Like the invariant checks, it reads only event
+// records, so the protocol is unaware of it. A count of zero means that the search proves nothing about that case.
 import type { Note, NoteKind } from '../../protocols/paxos/algorithm/effects.ts';
 import type { EventRecord, Flight, WorldNote } from '../sim/events.ts';
 import type { SimNode } from '../sim/sim-node.ts';
@@ -14,7 +14,7 @@ const note = <K extends NoteKind>(kind: K, ...marks: readonly Marks<Of<K>>[]): r
   marks as unknown as readonly Marks<Note>[],
 ];
 
-/** Kind of note → the marks that one may bring. */
+/** Coverage points by the kind of note that can trigger them. */
 const BY_NOTE: ReadonlyMap<NoteKind, readonly Marks<Note>[]> = new Map([
   note(
     'propose',
@@ -121,7 +121,7 @@ const BY_NOTE: ReadonlyMap<NoteKind, readonly Marks<Note>[]> = new Map([
 
 const isTimer = (r: EventRecord, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;
 const isOf = (r: EventRecord, type: string): boolean => r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
-// Stop-the-world, and not at once.
+// True if a stop-the-world change is proposed in a later event than the one that started draining.
 const wasDrained = (r: EventRecord): boolean =>
   r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration' && n.entry.after === 1) &&
   !r.notes.some((n) => n.kind === 'membership' && n.stage === 'draining');
@@ -148,14 +148,14 @@ const BY_WORLD: readonly (readonly [mark: string, is: (n: WorldNote) => boolean]
   ['S2: a client sends a request again', (n) => n.kind === 'invoke' && n.attempt > 1],
 ];
 
-/** Every mark, in order. */
+/** Names of all Multi-Paxos coverage points. */
 export const MARKS: readonly string[] = [
   ...[...BY_NOTE.values()].flatMap((marks) => marks.map(([mark]) => mark)),
   ...BY_FLIGHT.map(([mark]) => mark),
   ...BY_WORLD.map(([mark]) => mark),
 ];
 
-/** Counts the marks of one run. One owner. */
+/** Counts the Multi-Paxos coverage points reached in one run. */
 export class Coverage {
   readonly counts: Record<string, number> = {};
 

@@ -1,5 +1,5 @@
-// A random world for the search: sizes, latencies and time-outs drawn where bugs live (windows of one, syncs slower than the network,
-// time-outs near a round trip, retries that come too early), each within the ranges of the configuration. Pure: seed → configuration.
+// Generates the configuration for a search seed. Values are valid but biased toward bugs: a window of one, syncs slower than the network,
+// timeouts close to a round trip, and early retries.
 import { below, chance, makeStream, pick, type Stream } from '../../base/prng.ts';
 import type { Micros } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -8,7 +8,7 @@ import type { AnySwitch } from '../sim/switches.ts';
 const NODES = [1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 7, 9];
 const ELECTIONS = ['eager', 'eager', 'eager', 'eager', 'lazy', 'basic'] as const;
 
-/** The world of a seed, before any fault. */
+/** Returns the initial configuration for a seed. Deterministic. */
 export function drawConfig(seed: number, switches: readonly AnySwitch[]): Config {
   const s = makeStream(seed, 'search config');
   const nodes = pick(s, NODES);
@@ -32,7 +32,7 @@ export function drawConfig(seed: number, switches: readonly AnySwitch[]): Config
   };
 }
 
-/** Nothing is slow, so that what leases do comes often. */
+/** Low-latency settings, so that lease events occur often. */
 export const PROMPT: Partial<Config> = {
   election: 'eager',
   clientTimeoutMicros: 20_000,
@@ -53,14 +53,14 @@ export const PROMPT: Partial<Config> = {
   heartbeatMicros: 5_000,
 };
 
-/** Few commands, so that a run lasts for many leases. */
+/** Few commands, so that a run spans many leases. */
 const LEASED: Partial<Config> = { ...PROMPT, nodes: 3, clients: 3, keys: 1, driftPpm: 0, lossPpm: 0, preVote: false };
 
-// What a rule guards must happen for its absence to show: reads where reads are broken, clocks that differ where leases are.
+// Returns settings that expose a disabled rule, such as reads for a read rule or clock drift for a lease rule.
 function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
   const reading = { readPercent: 50, clients: 8, keys: 1, thinkMicros: 2_000 };
   if (switches.includes('read-without-quorum')) return { ...reading, readMode: 'quorum' };
-  // Slots are chosen above a gap, and a follower is granted a lease meanwhile.
+  // Slots are chosen above a gap while a follower is granted a lease.
   if (switches.includes('lease-below-gap'))
     return {
       ...reading,
@@ -78,7 +78,7 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
       window: 8,
       alpha: 8,
     };
-  // A leader that no quorum answers steps down, and leads again while its followers' leases last.
+  // A leader without a quorum steps down, then leads again while its followers' leases are still valid.
   if (switches.includes('forget-lease-holders'))
     return {
       ...LEASED,
@@ -93,14 +93,14 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
   if (switches.includes('follow-old-leader'))
     return {
       ...LEASED,
-      readPercent: 100, // an Accept would bring the promise that a heartbeat does not
+      readPercent: 100, // An Accept would update the promise, while a heartbeat does not.
       thinkMicros: 2_000,
       readMode: 'leader-lease',
       leaseMicros: 25_000,
       electionTimeoutMicros: 80_000,
       checkQuorum: false,
     };
-  // The leader's clock slow, the others' quick: a lease that is over for them lasts for it, and time-outs end in between.
+  // With a slow leader clock, the lease expires for the followers first, and they time out while the leader still relies on it.
   if (switches.includes('no-drift-bound'))
     return {
       ...reading,
@@ -113,12 +113,12 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
       lossPpm: 0,
       leaseMicros: 30_000,
       electionTimeoutMicros: 8_000,
-      checkQuorum: false, // it steps down before its lease is over
+      checkQuorum: false, // Otherwise the leader steps down before its lease expires.
     };
   return {};
 }
 
-// What makes a run more than plain Multi-Paxos, each in a share of the seeds. Streams of their own: a new one leaves the rest as it was.
+// Enables optional features in a fraction of the seeds. Each group has its own random stream, so adding a group does not affect the others.
 function drawFeatures(s: Stream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<Config> {
   return {
     ...drawCheckpoints(s, roundTrip),
@@ -136,7 +136,8 @@ function drawFeatures(s: Stream, roundTrip: Micros, switches: readonly AnySwitch
   };
 }
 
-// Mostly so quick that nobody notices; or so slow that votes wait behind a checkpoint, Accepts at the leader's card, and elections for a node that reads its log.
+// Usually negligible. Sometimes slow enough that votes wait for a checkpoint, Accepts for the leader's network card, and elections for log
+// replay.
 function drawSpeeds(s: Stream): Partial<Config> {
   return {
     diskKibPerSecond: pick(s, [0, 0, 0, 0, 20, 200]),
@@ -145,7 +146,7 @@ function drawSpeeds(s: Stream): Partial<Config> {
   };
 }
 
-// The two rules that keep elections few; without them, ballots meet more often.
+// Pre-vote and check-quorum reduce elections. Without them, ballots conflict more often.
 const drawManners = (s: Stream): Partial<Config> => ({ preVote: chance(s, 600_000), checkQuorum: chance(s, 600_000) });
 
 function drawCheckpoints(s: Stream, roundTrip: Micros): Partial<Config> {
@@ -158,7 +159,7 @@ function drawCheckpoints(s: Stream, roundTrip: Micros): Partial<Config> {
   };
 }
 
-// Leases are worth nothing when they end before the next heartbeat; a clock's drift only matters with them.
+// A lease is useless if it expires before the next heartbeat. Clock drift matters only with leases.
 function drawReads(s: Stream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<Config> {
   const leased = chance(s, switches.includes('no-drift-bound') ? 1_000_000 : 250_000);
   const readMode = pick(s, [

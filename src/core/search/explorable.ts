@@ -1,4 +1,5 @@
-// All that the explorer knows of a protocol, beside what the simulator runs. docs/reference/model-checker.md says why each answer is safe.
+// The protocol-specific hooks that the explorer needs in addition to the simulator. docs/reference/model-checker.md explains why each is
+// safe.
 import type { ProtocolName } from '../sim/config.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
@@ -8,17 +9,20 @@ import { OF_PAXOS } from '../../protocols/paxos/search/of-paxos.ts';
 import { OF_RAFT } from '../../protocols/raft/search/of-raft.ts';
 
 export interface Explorable<P extends AnyProtocol = AnyProtocol> {
-  /** Whether anything can still depend on who has answered a heartbeat, and when. */
+  /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
   acksMatter(world: World<P>, bounds: Bounds): boolean;
-  /** The fields of nodes and messages that steer nothing otherwise. */
+  /** The node and message fields that can be ignored when `acksMatter` is false. */
   readonly ackFields: readonly string[];
-  /** Whether a message that changes nothing at the node now never will. */
+  /** Whether a message that has no effect on the node now can never have one later. */
   isSpent(node: SimNode<P>, message: P['message'], mayCrash: boolean, acksMatter: boolean): boolean;
-  /** A heartbeat, or the answer to one. */
+  /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
-  /** Slots that elections take by themselves. */
+  /** The number of log slots that elections themselves consume. */
   slotsForElections?(world: World<P>, faults: Readonly<Record<Fault, number>>): number;
-  /** The clock stands still in the explorer. This makes the node act as if it had waited long enough: before any act, and for a timer that fires. */
+  /**
+   * The clock does not advance in the explorer, so this makes the node behave as if enough time had passed. Called before every action,
+   * with the timer if one fires.
+   */
   age?(node: P['node'], timer: P['timer'] | null): void;
 }
 

@@ -1,11 +1,12 @@
-// I10, whole: what all clients saw from the first request to the last, judged when a run is over. A violation like those of the checks, at the
-// event of the last answer that no order explains.
 import type { Violation } from '../sim/events.ts';
 import { checkHistory } from '../checks/linearizability/check.ts';
 import type { ClientHistory } from '../checks/linearizability/operations.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
-/** The violation, or null where some order explains everything. */
+/**
+ * Checks the complete client history of a finished run for linearizability (I10). Returns a violation at the last reply that no ordering
+ * explains, or null.
+ */
 export function judgeWhole(history: ClientHistory, world: AnyWorld): Violation | null {
   const { window: part } = checkHistory(history);
   if (part === null) return null;

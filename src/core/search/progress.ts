@@ -1,6 +1,6 @@
-// Whether clients go on being answered while only some links work. A calm world gets one lasting fault of the network that leaves a node able to
-// exchange messages with a majority: a node that hears nothing, a chain, one node as the only way between the others. From then on some client
-// must be answered within a few election time-outs, again and again. A search looks for it only when asked: its worlds are others.
+// Liveness search under partial link failure. A healthy world gets one permanent network fault that leaves some node connected to a
+// majority: a node that receives nothing, a chain, or a star. Clients must then keep getting replies within a few election timeouts. It
+// runs only on request, because it uses its own worlds.
 import { below, makeStream, pick, type Stream } from '../../base/prng.ts';
 import { YOU, type Micros, type NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -8,9 +8,9 @@ import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import type { Outcome } from './run-seed.ts';
 
-/** Time-outs within which somebody is answered. */
+/** Longest allowed gap between client replies, in election timeouts. */
 export const MOST_TIMEOUTS = 8;
-/** For how many time-outs it is looked at. */
+/** Observation period, in election timeouts. */
 const WATCHED = 40;
 
 const SHAPES = {
@@ -24,13 +24,13 @@ export type Shape = keyof typeof SHAPES;
 
 export interface ProgressRun {
   readonly shape: Shape;
-  /** The longest time without an answer, in election time-outs. */
+  /** Longest gap between client replies, in election timeouts. */
   readonly timeouts: number;
   readonly world: World;
   readonly journal: readonly JournalEntry[];
 }
 
-/** A seed as an outcome of the search: held, or stuck. */
+/** Runs the liveness check for a seed. The outcome is `held` or `stuck`. */
 export function searchProgress(seed: number): Outcome {
   const { shape, timeouts, world, journal } = runProgress(seed);
   const held = timeouts <= MOST_TIMEOUTS;
@@ -51,7 +51,7 @@ export function searchProgress(seed: number): Outcome {
   };
 }
 
-/** A world in which nothing but the links can hold anybody up. */
+/** Returns a configuration in which only link failures can block progress. */
 function drawCalm(s: Stream, seed: number): Config {
   const electionTimeoutMicros = pick(s, [100_000, 200_000, 400_000]);
   return {
@@ -65,7 +65,7 @@ function drawCalm(s: Stream, seed: number): Config {
   };
 }
 
-/** Runs a seed: the shape that it draws, or the one asked for. */
+/** Runs a seed with the given topology, or a random one if omitted. */
 export function runProgress(seed: number, asked?: Shape): ProgressRun {
   const s = makeStream(seed, 'search progress');
   const header: RunHeader = { config: drawCalm(s, seed) };
@@ -82,7 +82,7 @@ export function runProgress(seed: number, asked?: Shape): ProgressRun {
   return { shape, timeouts, world, journal };
 }
 
-/** Runs the world until then; the longest time in which no client was answered. */
+/** Runs the world to `until` and returns the longest gap between client replies. */
 function longestSilence(world: World, until: Micros): Micros {
   let last = world.now;
   let longest = 0;
@@ -95,7 +95,7 @@ function longestSilence(world: World, until: Micros): Micros {
   return Math.max(longest, until - last);
 }
 
-/** The links that the shape lacks. Clients reach every node. */
+/** Returns the link cuts that create the topology. Clients can still reach every node. */
 function cutsOf(shape: Shape, world: World, s: Stream): readonly Input[] {
   const ids = world.nodes.map((n) => n.id);
   const both = (a: NodeId, b: NodeId): Input[] => [

@@ -1,5 +1,5 @@
-// One seed of the search: a random world, a fault programme, and at the end a calm in which every request must be answered and all replicas
-// must become one (liveness). The outcome holds the journal, so that whatever was found can be replayed to the event.
+// Runs one seed of the random search: a random world, a fault phase, then a recovery phase in which every request must be answered and the
+// replicas must converge (liveness). The outcome includes the journal, so any failure replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeStream, below } from '../../base/prng.ts';
 import { ms, YOU } from '../../base/units.ts';
@@ -21,23 +21,25 @@ import { SUBJECTS, type MarkCounter } from './subjects.ts';
 import { hasVariants, Variants } from '../../protocols/paxos/search/variants.ts';
 
 export interface SearchOptions {
-  /** Absent: Multi-Paxos. */
+  /** Defaults to Multi-Paxos. */
   readonly protocol?: ProtocolName;
   readonly switches: readonly AnySwitch[];
-  /** Events under fire, at most; the calm comes on top. */
+  /** Maximum number of events in the fault phase. The recovery phase is not counted. */
   readonly maxEvents: number;
-  /** Only these invariants end the run; absent: any. For asking whether a certain check would find it, were the others silent. */
+  /** If set, only these invariants end the run. Used to test whether a specific check detects a bug by itself. */
   readonly only?: readonly string[];
-  /** Whether clients go on being answered while only some links work, in place of all else. */
+  /** Runs the liveness check under partial link failure instead of the normal search. */
   readonly progress?: boolean;
 }
 
 export interface Outcome {
   readonly seed: number;
-  /** held: nothing found. violation: a check spoke. stuck: the calm brought no end. failed: an assertion in the engine. */
+  /**
+   * `held`: nothing found. `violation`: an invariant failed. `stuck`: the cluster did not recover. `failed`: an engine assertion failed.
+   */
   readonly kind: 'held' | 'violation' | 'stuck' | 'failed';
   readonly violation: Violation | null;
-  /** What was found, in a sentence; empty where nothing was. */
+  /** Description of the failure, or empty if there is none. */
   readonly why: string;
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
@@ -45,7 +47,7 @@ export interface Outcome {
   readonly digest: number;
   readonly chosen: number;
   readonly tried: Readonly<Record<string, number>>;
-  /** Coverage marks that it came to, and how often. */
+  /** Hit count for each coverage point reached. */
   readonly coverage: Readonly<Record<string, number>>;
 }
 
@@ -53,12 +55,12 @@ type EventRecord = RecordOf<AnyProtocol>;
 
 export const SEARCH_DEFAULTS: SearchOptions = { switches: [], maxEvents: 1500 };
 
-/** Bounds of the calm: far above what a sound cluster needs. */
+/** Limits for the recovery phase, far above the needs of a correct cluster. */
 const CALM_MICROS = ms(120_000);
 const CALM_EVENTS = 60_000;
 const PROBES = 3;
 
-/** Runs a seed to its end or to the first thing found. */
+/** Runs a seed to completion or to its first failure. */
 export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS): Outcome {
   if (options.progress === true) return searchProgress(seed);
   const { protocol = 'multi-paxos', switches, maxEvents, only } = options;
@@ -70,8 +72,8 @@ export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS):
 }
 
 /**
- * One story on both protocols: the same settings, and the same inputs at the same times. The faults are aimed at Multi-Paxos in odd seeds and at Raft
- * in even ones. Inputs that name one message or one record are left out, since the other run does not have it.
+ * Runs both protocols with the same settings and the same timed inputs. Faults target Multi-Paxos for odd seeds and Raft for even seeds.
+ * Inputs that name a specific message or record are omitted, because the other run does not have it.
  */
 export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [Outcome, Outcome] {
   const config = drawConfig(seed, []);
@@ -103,7 +105,7 @@ class Search {
     this.coverage = SUBJECTS[config.protocol].countMarks();
   }
 
-  /** The trouble, then the calm and the verdict. */
+  /** Runs the fault phase, the recovery phase and the final history check. */
   finish(trouble: () => void): Outcome {
     try {
       trouble();
@@ -128,7 +130,7 @@ class Search {
     }
   }
 
-  /** The inputs of another run, each at its time. */
+  /** Applies the inputs of another run at their recorded times. */
   follow(story: readonly JournalEntry[]): void {
     for (const { at, input } of story) {
       while (this.violation === null && (this.world.nextAt() ?? at) < at) this.step();
@@ -136,7 +138,10 @@ class Search {
     }
   }
 
-  /** Liveness: calm; all clients get on; then, without load, every request is answered, a few more are, and all nodes apply what is chosen. */
+  /**
+   * Liveness check. Repairs all faults and waits for every client to progress. Then stops the load, waits for pending and probe requests,
+   * and waits for the replicas to converge.
+   */
   calm(): void {
     for (const input of calmingInputs(this.world)) if (this.violation === null) this.apply(input);
     const before = new Map(this.world.sessions.map((s) => [s.id, s.acknowledged]));
@@ -153,7 +158,7 @@ class Search {
     if (this.goesOn()) this.until(() => this.converged(), 'the replicas do not become one');
   }
 
-  /** I10, whole: what all clients saw, from the first request to the last. */
+  /** Checks the complete client history for linearizability (I10). */
   judgeHistory(): void {
     if (this.violation !== null || (this.only !== undefined && !this.only.includes('I10'))) return;
     this.violation = judgeWhole(this.history, this.world);
@@ -223,7 +228,7 @@ class Search {
   }
 }
 
-/** Runs a journal again, with checks, up to `events` events or the first violation. */
+/** Replays a journal with invariant checks, up to `events` events or the first violation. */
 export function replayRun(
   header: RunHeader,
   journal: readonly JournalEntry[],

@@ -1,5 +1,5 @@
-// Random worlds with random faults, all rules on: nothing may be found, and in the calm at the end every request is answered. Then the same
-// search with a rule off: it must find something, which replays to the event and can be made smaller.
+// Fuzzes Multi-Paxos. With all rules enabled, no invariant may fail and every request must be answered after recovery. With a rule
+// disabled, the search must find a violation that replays exactly and can be minimized.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../../base/tier-testing.ts';
 import { checkConfig } from '../sim/config.ts';
@@ -8,17 +8,17 @@ import { shrink } from './shrink.ts';
 
 const summary = (o: Outcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 
-describe('all rules on', () => {
+describe('with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 150, soak: 600 }))
     it(`${label}: every invariant holds, every request is answered, the replicas converge`, { tags }, () => {
       for (const seed of seeds) expect(summary(runSeed(seed))).toEqual({ seed, kind: 'held', why: '', violation: null });
     });
 
-  it('[M6] a leader that was removed while it still learns makes room for a member', () => {
+  it('[M6] a leader that is removed while catching up yields to a member', () => {
     expect(runSeed(25_692)).toMatchObject({ kind: 'held', why: '' });
   });
 
-  it('they are worth running: every invariant is tried, faults abound, much is chosen', { tags: ['slow'] }, () => {
+  it('the seeds exercise every invariant, inject many faults and choose many entries', { tags: ['slow'] }, () => {
     const outcomes = Array.from({ length: 60 }, (_, i) => runSeed(i + 1));
     const total = (of: (o: Outcome) => number): number => outcomes.reduce((n, o) => n + of(o), 0);
     for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
@@ -33,16 +33,18 @@ describe('all rules on', () => {
   });
 });
 
-describe('seeds in which the search once found something', () => {
-  // M6, A4: members who do not know that they are; 65096: a stall on a paused node whose sync was overdue; 109496: a read that
-  // was confirmed under a lease and never answered; 71588: a leader of other members in a lower ballot than the former members promised; 77046: a removed node whose promise is
-  // still needed, and which does not know the new member.
-  it('hold', () => {
+describe('regression seeds', () => {
+  // M6, A4: members unaware of their membership.
+  // 65096: a stall on a paused node with an overdue sync.
+  // 109496: a read confirmed under a lease but never answered.
+  // 71588: a leader of new members with a lower ballot than the former members promised.
+  // 77046: a removed node whose promise is still needed and which does not know the new member.
+  it('satisfy all invariants', () => {
     for (const seed of [10329, 17489, 19277, 62179, 65096, 71588, 77046, 109496]) expect(runSeed(seed).kind, `seed ${seed}`).toBe('held');
   });
 });
 
-describe('an outcome', () => {
+describe('a seed outcome', () => {
   it('is the same for the same seed, and its journal replays to the same digest', () => {
     for (const seed of [3, 14, 159]) {
       const outcome = runSeed(seed);
@@ -51,7 +53,7 @@ describe('an outcome', () => {
     }
   });
 
-  it('with a violation replays to that violation, and can be made smaller with the same invariant violated', () => {
+  it('with a violation replays to it, and can be minimized while violating the same invariant', () => {
     const outcome = runSeed(1, { ...SEARCH_DEFAULTS, switches: ['own-value'] });
     const { header, journal, violation } = outcome;
     expect(violation).not.toBeNull();
@@ -62,7 +64,7 @@ describe('an outcome', () => {
     expect(replayRun(small.header, small.journal, small.violation.event + 1).violation).toEqual(small.violation);
   });
 
-  it('with a violation that only the whole history of the clients shows (I10) can be made smaller too', () => {
+  it('with a violation visible only in the full client history (I10) can also be minimized', () => {
     const only = ['I10'];
     const { header, journal, violation } = runSeed(7, { ...SEARCH_DEFAULTS, switches: ['own-value'], only });
     expect(violation?.invariant).toBe('I10');

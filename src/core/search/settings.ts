@@ -1,10 +1,10 @@
-// Controls moved while the world runs: one at a time at random, and, at the end of a search, all of them to a calm network and sound disks.
+// Setting changes during a search: random changes in the fault phase, and a reset to healthy values for recovery.
 import { below, pick, type Stream } from '../../base/prng.ts';
 import { DEFAULT_CONFIG, type FieldName } from '../sim/config.ts';
 import type { Input } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
-/** One control moved, as a person might, within what lets the run end. */
+/** Returns a random setting change, within limits that let the run finish. */
 export function drawSetting(world: AnyWorld, s: Stream): Input {
   const micros = pick(s, [1, 500, 5_000, 40_000]);
   return pick<() => Input>(s, [
@@ -46,7 +46,7 @@ const CALM: readonly (readonly [FieldName, number | boolean | string])[] = [
   ['batchMicros', 0],
 ];
 
-/** What makes the world calm: links mended, nodes up, disks quick, nothing lost, a moderate load. */
+/** Returns the inputs that repair all faults: links healed, nodes running, fast disks, no message loss and a moderate load. */
 export function calmingInputs(world: AnyWorld): readonly Input[] {
   const slow = world.config.nodeSyncMicros.flatMap((m, i) => (m === null || m === undefined ? [] : [i + 1]));
   return [

@@ -1,5 +1,5 @@
-// A found run made smaller: inputs are cut out, the world is made plainer, as long as the same invariant is still violated. Cutting shifts all
-// that follows, so inputs are replayed at their event numbers as well as they go, and what comes out has a journal of its own that replays exactly.
+// Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
+// inputs are replayed at their event numbers on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -11,21 +11,20 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { judgeWhole } from './judge-whole.ts';
 
-/** A run that ends in a violation. A value. */
+/** A run that ends in an invariant violation. Immutable. */
 export interface Found {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly violation: Violation;
-  /** As it was searched: only these invariants end the run; absent: any. */
+  /** The `only` filter of the search that found the run. If set, only these invariants end the run. */
   readonly only?: readonly string[];
 }
 
-/** Attempts, at most. */
 const MAX_ATTEMPTS = 900;
-/** Cut and made plainer, again and again, while that helps; at most so often. */
+/** Maximum number of rounds of simplifying settings and removing inputs. */
 const MAX_ROUNDS = 4;
 
-/** A smaller run with a violation of the same invariant, or the one given. Deterministic. */
+/** Returns a smaller run that violates the same invariant, or the original run. Deterministic. */
 export function shrink(found: Found, maxAttempts = MAX_ATTEMPTS): Found {
   const work = shrinking(found, maxAttempts);
   for (;;) {
@@ -34,16 +33,15 @@ export function shrink(found: Found, maxAttempts = MAX_ATTEMPTS): Found {
   }
 }
 
-/** How far it is. */
 export interface Shrinking {
-  /** Attempts made, of so many at most. */
+  /** Attempts made so far. `most` is the limit. */
   readonly attempts: number;
   readonly most: number;
-  /** The smallest so far. */
+  /** The smallest failing run so far. */
   readonly best: Found;
 }
 
-/** The same in pieces, an attempt each, for whoever shows progress or ends it before. */
+/** Incremental version of `shrinkFailingRun`. Yields after each attempt, so that callers can show progress or cancel. */
 export function* shrinking(found: Found, most = MAX_ATTEMPTS): Generator<Shrinking, Found> {
   const budget: Budget = { left: most, most };
   let best = yield* cut(found, budget);
@@ -62,7 +60,7 @@ interface Budget {
 
 const progress = ({ left, most }: Budget, best: Found): Shrinking => ({ attempts: most - Math.max(0, left), most, best });
 
-// Ever smaller pieces of the journal are left out (Zeller's ddmin, without its complements).
+// Removes progressively smaller chunks of the journal (Zeller's ddmin, without complements).
 function* cut(found: Found, budget: Budget): Generator<Shrinking, Found> {
   let best = found;
   for (let size = Math.max(1, best.journal.length >> 1); budget.left > 0; size >>= 1) {
@@ -80,7 +78,7 @@ function* cut(found: Found, budget: Budget): Generator<Shrinking, Found> {
 
 type Change = (c: Config) => Partial<Config>;
 
-/** Whole features first, several fields at a time; what is at its default or off already is no change, and costs no attempt. */
+/** Simplifications to try, entire features first. A change that has no effect does not use an attempt. */
 const PLAINER: readonly Change[] = [
   () => ({ lossPpm: 0, duplicatePpm: 0, jitterMicros: 0, syncJitterPercent: 0 }),
   () => ({ lossPpm: 0 }),
@@ -115,7 +113,7 @@ const PLAINER: readonly Change[] = [
   })),
 ];
 
-// A plainer world may take longer to show it, up to `latest`.
+// Tries each simplification. The violation may occur later than before, up to event `latest`.
 function* plainer(found: Found, budget: Budget, latest: number): Generator<Shrinking, Found> {
   let best = found;
   for (const change of PLAINER) {
@@ -132,7 +130,7 @@ function* plainer(found: Found, budget: Budget, latest: number): Generator<Shrin
 
 const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-// A default that would bring something back which has been taken away.
+// True if resetting to the default would re-enable a feature that was already turned off.
 function isOff(c: Config, wanted: Partial<Config>): boolean {
   const names = Object.keys(wanted);
   return names.length === 1 && OFF.some(([name, off]) => name === names[0] && c[name] === off);
@@ -145,7 +143,7 @@ const OFF: readonly (readonly [keyof Config, number])[] = [
   ['keys', 1],
 ];
 
-// Replays loosely; smaller only if the violation is of the same invariant and does not come later than it may.
+// Replays a candidate. Returns it only if it violates the same invariant no later than event `latest`.
 function attempt(
   header: RunHeader,
   journal: readonly JournalEntry[],
@@ -169,7 +167,7 @@ function attempt(
   return whole === null ? null : replay.found(whole);
 }
 
-/** One attempt's run. */
+/** Best-effort replay of one candidate run. */
 class Replay {
   readonly world: AnyWorld;
   private readonly header: RunHeader;

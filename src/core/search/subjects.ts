@@ -1,4 +1,4 @@
-// What the search needs of each protocol: its coverage marks, and the faults that are aimed at its own rules.
+// Per-protocol search support: coverage points and protocol-specific fault scripts.
 import type { ProtocolName } from '../sim/config.ts';
 import type { AnyRecord } from '../sim/events.ts';
 import type { AnySwitch } from '../sim/switches.ts';
@@ -7,7 +7,7 @@ import { Coverage, MARKS } from './coverage.ts';
 import { RAFT_MARKS, RaftCoverage } from '../../protocols/raft/search/raft-coverage.ts';
 import { drawRaftPlots, type Plots } from '../../protocols/raft/search/raft-plots.ts';
 
-/** Counts the coverage marks of one run. */
+/** Counts the coverage points reached in one run. */
 export interface MarkCounter {
   readonly counts: Readonly<Record<string, number>>;
   observe(record: AnyRecord, world: AnyWorld): void;

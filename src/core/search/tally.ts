@@ -1,28 +1,26 @@
-// What a search has come to so far: seeds, events, faults, corners reached, what was found and by which check. Counted seed by seed; tallies of
-// several processes are added up. Knows nothing of time or of who shows it.
 import type { ProtocolName } from '../sim/config.ts';
 import type { Outcome } from './run-seed.ts';
 import { SUBJECTS } from './subjects.ts';
 
-/** One owner. */
+/** Running totals of a random search. Mutable. Totals from several processes can be merged. */
 export interface Tally {
   seeds: number;
   events: number;
-  /** Faults, and other things done to the worlds. */
+  /** Number of faults and other inputs applied. */
   inputs: number;
   chosen: number;
   tried: Record<string, number>;
-  /** Coverage marks: how often. */
+  /** Hit count for each coverage point. */
   coverage: Record<string, number>;
-  /** By invariant, or `stuck`, `failed`: how many seeds, and the lowest. */
+  /** Number of failing seeds and the lowest one, keyed by invariant, `stuck` or `failed`. */
   found: Record<string, { count: number; seed: number }>;
-  /** The outcome of the lowest seed in which something was found. */
+  /** The outcome of the lowest failing seed. */
   worst: Outcome | null;
 }
 
 export const emptyTally = (): Tally => ({ seeds: 0, events: 0, inputs: 0, chosen: 0, tried: {}, coverage: {}, found: {}, worst: null });
 
-/** Counts a seed's outcome. `broken`: of a world without a rule, which may well get stuck; there only a violation is something found. */
+/** Adds a seed's outcome. `broken` means that a rule is disabled; such a cluster may get stuck, so only violations count as failures. */
 export function countOutcome(t: Tally, o: Outcome, broken: boolean): void {
   t.seeds++;
   t.events += o.events;
@@ -40,7 +38,6 @@ function add(to: Record<string, number>, more: Readonly<Record<string, number>>)
   for (const [name, n] of Object.entries(more)) to[name] = (to[name] ?? 0) + n;
 }
 
-/** The sum of several searches. */
 export function mergeTallies(tallies: readonly Tally[]): Tally {
   const all = emptyTally();
   for (const t of tallies) {
@@ -57,6 +54,6 @@ export function mergeTallies(tallies: readonly Tally[]): Tally {
   return all;
 }
 
-/** Every mark with how often it was reached, the seldom ones first. */
+/** Returns every coverage point with its hit count, rarest first. */
 export const marksByCount = (t: Tally, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
   SUBJECTS[protocol].marks.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);

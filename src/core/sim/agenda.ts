@@ -1,5 +1,5 @@
-// What is to happen: the queue under its total order (T3), and which of its entries still hold. A timer that is set anew, a sync that a crash
-// ended, a client that was answered leave entries behind that are stale; they are dropped when they come up.
+// The simulator's totally ordered event queue (T3), with lazy cancellation. A reset timer, a sync interrupted by a crash, or an answered
+// client leaves a stale entry, which is dropped when it reaches the head.
 import { Heap } from '../../base/heap.ts';
 import type { ClientId, EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { SimSession } from './clients.ts';
@@ -8,7 +8,10 @@ import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts
 import type { AnyProtocol } from './protocol.ts';
 import type { World } from './world.ts';
 
-/** What the queue holds. A node, session or client remembers the `sequence` of its entry: others of its kind are stale. */
+/**
+ * A queue entry. Its owner (a node, session or client) stores the `sequence` of the current entry, which makes its other entries of that
+ * kind stale.
+ */
 export interface Scheduled<P extends AnyProtocol = MultiPaxos> {
   readonly at: Micros;
   readonly rank: number;
@@ -21,20 +24,20 @@ export interface Scheduled<P extends AnyProtocol = MultiPaxos> {
     | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
     | { readonly kind: 'client'; readonly session: SimSession['id']; readonly what: 'next' | 'timeout' | 'retry' }
     | { readonly kind: 'arrival'; readonly client: ClientId }
-    /** The node's processor takes the next of what waits for it. */
+    /** The node processes the next item in its inbox. */
     | { readonly kind: 'wake'; readonly node: NodeId };
 }
 
-/** T3: syncs first within an instant, then what they release to their own node, then the rest. */
+/** T3: order within one instant: syncs, then the messages that they release to their own node, then all other events. */
 export const RANK = { sync: 0, local: 1, other: 2 } as const;
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Agenda<P extends AnyProtocol = MultiPaxos> {
   private queue = new Heap<Scheduled<P>>();
-  /** Messages that stay at their receivers until somebody delivers them, by id. */
+  /** Messages held until they are delivered manually, by ID. */
   private waiting = new Map<number, Flight<P>>();
   private sequence = 0;
-  /** The number of each client's next command of an open load. */
+  /** Sequence number of each client's next scheduled command under an open-loop load. */
   readonly arrivals = new Map<ClientId, number>();
 
   peek(): Scheduled<P> | undefined {
@@ -45,31 +48,31 @@ export class Agenda<P extends AnyProtocol = MultiPaxos> {
     return this.queue.pop();
   }
 
-  /** Returns the entry's number. */
+  /** Returns the entry's sequence number. */
   schedule(at: Micros, rank: number, cause: EventNumber, what: Scheduled<P>['what']): number {
     const sequence = this.sequence++;
     this.queue.push({ at, rank, sequence, cause, what });
     return sequence;
   }
 
-  /** Keeps a message out of the queue: it arrives when it is taken from here. */
+  /** Holds a message outside the queue until `takeFlight` removes it. */
   hold(flight: Flight<P>): void {
     this.waiting.set(flight.id, flight);
   }
 
-  /** Oldest first. */
+  /** Returns the held messages, oldest first. */
   held(): readonly Flight<P>[] {
     return [...this.waiting.values()].sort((a, b) => a.id - b.id);
   }
 
-  /** The messages under way, those that wait among them, oldest first. */
+  /** Returns all in-flight messages, including held messages, oldest first. */
   flights(): readonly Flight<P>[] {
     const flights = [...this.waiting.values()];
     for (const { what } of this.queue.all()) if (what.kind === 'deliver' && what.flight.from !== what.flight.to) flights.push(what.flight);
     return flights.sort((a, b) => a.id - b.id);
   }
 
-  /** Takes a message out of the air; undefined where it is gone already. */
+  /** Removes and returns an in-flight message, or undefined if it is no longer in flight. */
   takeFlight(id: number): Flight<P> | undefined {
     const waits = this.waiting.get(id);
     if (this.waiting.delete(id)) return waits;
@@ -77,7 +80,7 @@ export class Agenda<P extends AnyProtocol = MultiPaxos> {
     return found?.what.kind === 'deliver' ? found.what.flight : undefined;
   }
 
-  /** Makes the head of the queue a live entry, so that looking at it never changes the world. */
+  /** Ensures that the head of the queue is a live entry, so that peeking never changes the world. */
   settle(world: World<P>): void {
     for (let s = this.queue.peek(); s !== undefined; s = this.queue.peek()) {
       const live = this.liveness(world, s);

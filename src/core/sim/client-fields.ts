@@ -1,4 +1,4 @@
-// The fields of the configuration that describe the clients; a part of the table in `fields.ts`.
+// The client section of the configuration field table in `fields.ts`.
 import { count, micros, percent, type FieldSpec } from './field-spec.ts';
 
 export const CLIENT_FIELDS = {

@@ -1,5 +1,5 @@
-// Clients: closed loops that send one command after another, and the person's own commands. A client that hears nothing sends the same
-// request again, elsewhere, under the same number (S1, S2); until it is answered its outcome is unknown.
+// Simulated clients and the user's own commands. A client that gets no reply retries the request at another node with the same sequence
+// number (S1, S2). The outcome is unknown until a reply arrives.
 import { below, chance, pick, type Stream } from '../../base/prng.ts';
 import type { ClientId, Micros, NodeId, SessionId } from '../../base/units.ts';
 import { YOU } from '../../base/units.ts';
@@ -8,26 +8,29 @@ import type { ReadMode, Redirect, Reply } from '../../protocols/paxos/algorithm/
 import type { Config } from './config.ts';
 import type { AnyWorld } from './world.ts';
 
-/** One session of a client: at most one request outstanding (S1). Mutable, owned by the world; copy with `cloneSession`. */
+/** A client session, with at most one outstanding request (S1). Mutable and owned by the world; copy with `cloneSession`. */
 export interface SimSession {
   readonly id: SessionId;
   readonly client: ClientId;
   sequence: number;
-  /** idle: nothing asked. waiting: the first attempt is under way. unknown: timed out at least once. */
+  /** `idle`: no request. `waiting`: the first attempt is in flight. `unknown`: timed out at least once. */
   state: 'idle' | 'waiting' | 'unknown';
   operation: Operation | null;
-  /** The node asked last, and the one to ask next. */
+  /** The node that received the last request and will receive the next. */
   to: NodeId;
-  /** The node that it last chose by itself. A redirect leaves it: else a leader cut off from its quorum, and whoever believes in it, would hold it for ever. */
+  /**
+   * The client's round-robin position. Redirects do not change it; otherwise a partitioned leader and its followers could trap the client
+   * forever.
+   */
   turn: NodeId;
   attempt: number;
-  /** How the request outstanding is to be answered, if it is a read. */
+  /** Read mode of the outstanding request. */
   mode: ReadMode;
-  /** When the request outstanding was first sent. */
+  /** Time when the outstanding request was first sent. */
   since: Micros;
   last: { readonly operation: Operation; readonly result: OperationResult; readonly afterMicros: Micros } | null;
   acknowledged: number;
-  /** The queue's number of the session's timer; others that come are stale. */
+  /** Queue sequence number of the session's current timer. Other timer entries are stale. */
   timer: number;
 }
 
@@ -56,7 +59,7 @@ const KEYS = 'xyzwabcdefghijklmnopqrstuv';
 const WRITES_THAT_COMPARE_PPM = 120_000;
 const WRITES_THAT_DELETE_PPM = 30_000;
 
-/** A client's next command. `versions`: what this client last saw of each key, for compare-and-set. */
+/** Draws a client's next operation. `last` is its previous result, which supplies the expected version for compare-and-set. */
 export function drawOperation(config: Config, stream: Stream, last: SimSession['last']): Operation {
   const key =
     config.hotPercent > 0 && below(stream, 100) < config.hotPercent ? KEYS[0]! : pick(stream, KEYS.slice(0, config.keys).split(''));
@@ -68,18 +71,20 @@ export function drawOperation(config: Config, stream: Stream, last: SimSession['
   return { op: 'cas', key, expect, value };
 }
 
-/** A closed-loop client whose think time is over sends its next command. */
+/** Sends a closed-loop client's next command after its think time. */
 export function sendNext(world: AnyWorld, s: SimSession): void {
-  if (s.client - YOU > world.config.clients || world.config.load === 'open') return; // its load was taken away
+  if (s.client - YOU > world.config.clients || world.config.load === 'open') return; // The client was removed, or the load is open-loop.
   ask(world, s, drawOperation(world.config, world.clientStream, s.last), world.config.readMode);
 }
 
-/** Sessions that a client of an open load may have waiting; commands beyond that are not sent. */
+/** Maximum outstanding sessions per open-loop client. Further commands are not sent. */
 const MAX_OPEN = 64;
-/** −ln(1 − u) in thousandths, at sixteen places: what spaces the commands of an open load, as independent callers would. */
+/**
+ * Sixteen quantiles of the exponential distribution, -ln(1 - u), in thousandths. They space open-loop commands like independent arrivals.
+ */
 const GAPS = [32, 98, 170, 247, 330, 421, 521, 633, 758, 901, 1068, 1269, 1520, 1856, 2367, 3466];
 
-/** A command of an open load comes, whatever became of those before; S1: each that is outstanding has a session to itself. */
+/** Sends an open-loop command regardless of earlier replies. S1: each outstanding command has its own session. */
 export function onArrival(world: AnyWorld, client: ClientId): void {
   const { config } = world;
   if (config.load !== 'open' || client - YOU > config.clients) return;
@@ -91,17 +96,17 @@ export function onArrival(world: AnyWorld, client: ClientId): void {
   scheduleArrival(world, client);
 }
 
-/** When the client's next command comes. */
+/** Schedules an open-loop client's next command. */
 export function scheduleArrival(world: AnyWorld, client: ClientId): void {
   const mean = Math.ceil(1_000_000 / world.config.openPerSecond);
   world.scheduleArrival(client, Math.max(1, Math.floor((mean * pick(world.clientStream, GAPS)) / 979)));
 }
 
-/** Sends a new request of this session, which must have none outstanding. */
+/** Sends a new request. The session must have no outstanding request. */
 export function ask(world: AnyWorld, s: SimSession, operation: Operation, mode: ReadMode = 'log'): void {
   s.sequence++;
   s.mode = operation.op === 'get' ? mode : 'log';
-  // Reads at followers are spread over the nodes, as their clients would be; a person names the node.
+  // Simulated clients spread follower reads across the nodes. The user picks the node explicitly.
   if (s.client !== YOU && (s.mode === 'stale' || s.mode === 'follower-lease')) s.to = nextNode(world, s.to);
   s.operation = operation;
   s.state = 'waiting';
@@ -111,7 +116,7 @@ export function ask(world: AnyWorld, s: SimSession, operation: Operation, mode: 
   send(world, s);
 }
 
-/** No answer in time: the outcome is unknown; the same request goes to the next node. */
+/** Retries a timed-out request at the next node. Its outcome is unknown. */
 export function onClientTimeout(world: AnyWorld, s: SimSession): void {
   if (s.operation === null) return;
   s.state = 'unknown';
@@ -134,7 +139,7 @@ export function onReply(world: AnyWorld, s: SimSession, m: Reply): void {
   if (client !== YOU && world.config.load === 'closed') world.scheduleClient(s, 'next', world.config.thinkMicros);
 }
 
-/** Goes where it is told; where nobody leads, waits a while and asks the next node. */
+/** Follows a redirect. If no leader is known, waits and then tries the next node. */
 export function onRedirect(world: AnyWorld, s: SimSession, m: Redirect): void {
   if (s.operation === null || m.sequence !== s.sequence) return;
   world.note({ kind: 'redirected', client: s.client, session: s.id, sequence: s.sequence, leader: m.leader });
@@ -147,7 +152,7 @@ export function onRedirect(world: AnyWorld, s: SimSession, m: Redirect): void {
   send(world, s);
 }
 
-/** Asks again without a time-out: the last node knew no leader. */
+/** Resends the request after a redirect that named no leader. */
 export function resend(world: AnyWorld, s: SimSession): void {
   if (s.operation !== null) send(world, s);
 }
@@ -160,7 +165,7 @@ function send(world: AnyWorld, s: SimSession): void {
   world.scheduleClient(s, 'timeout', world.config.clientTimeoutMicros);
 }
 
-// The node after the one that it chose last: in the end every node is asked.
+// Moves to the next node in round-robin order, so that every node is eventually tried.
 function takeTurn(world: AnyWorld, s: SimSession): void {
   s.turn = s.to = nextNode(world, s.turn);
 }

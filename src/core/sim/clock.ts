@@ -1,4 +1,4 @@
-// A node's clock: what it shows at a moment of true time, and how long its time-outs really last.
+// A node's local clock, defined by its offset and drift from true time.
 import { below, between, makeStream } from '../../base/prng.ts';
 import type { Micros, NodeId } from '../../base/units.ts';
 import type { Config } from './config.ts';
@@ -10,17 +10,17 @@ export interface Clock {
 
 const MILLION = 1_000_000;
 
-/** What the clock shows at a moment of true time. Whole numbers throughout, exact below 2⁵³. */
+/** Converts true time to the clock's local time. Uses only integers and is exact below 2⁵³. */
 export function localTime(c: Clock, now: Micros): Micros {
   const seconds = Math.floor(now / MILLION);
   return c.offsetMicros + now + seconds * c.driftPpm + Math.floor(((now - seconds * MILLION) * c.driftPpm) / MILLION);
 }
 
-/** How much true time passes while the clock goes on by `micros`. */
+/** Converts a duration on the local clock to true time. */
 export const trueSpan = (c: Clock, micros: Micros): Micros =>
   c.driftPpm === 0 ? micros : Math.max(1, Math.ceil((micros * MILLION) / (MILLION + c.driftPpm)));
 
-/** The clock of a node: drawn by the seed, node by node. */
+/** Derives a node's clock from the seed and the node ID. */
 export function drawClock(config: Config, node: NodeId): Clock {
   const s = makeStream(config.seed, `clock ${node}`);
   const { driftPpm, clockOffsetMicros } = config;

@@ -1,9 +1,10 @@
-// Measured round trips between eight cloud regions. Runs follow from these figures: other figures need a new engine version (docs/reference/trace-format.md).
+// Measured round-trip times between eight cloud regions. Runs depend on these values, so changing them requires a new engine version
+// (docs/reference/trace-format.md).
 import { ms, type Micros } from '../../base/units.ts';
 
 export const CLOUD_SOURCE = 'Microsoft, “Azure network round-trip latency statistics”, medians of the 30 days to 2 July 2026';
 
-/** In ms, as published: from the region of the row to each region, in the order of the rows. */
+/** Published round-trip times in ms. Each row is a source region; the columns are in the same order as the rows. */
 const PUBLISHED = {
   'west-us': [0, 74, 174, 153, 227, 174, 110, 145],
   'east-us': [73, 0, 121, 85, 205, 235, 172, 199],
@@ -19,7 +20,7 @@ export type CloudRegion = keyof typeof PUBLISHED;
 export const CLOUD_REGIONS = Object.keys(PUBLISHED) as readonly CloudRegion[];
 export const isCloudRegion = (name: string): name is CloudRegion => Object.hasOwn(PUBLISHED, name);
 
-/** The mean of the two directions; null unless they are two different cloud regions. */
+/** Returns the mean of both directions, or null unless `a` and `b` are two different cloud regions. */
 export function cloudRoundTrip(a: string, b: string): Micros | null {
   if (a === b || !isCloudRegion(a) || !isCloudRegion(b)) return null;
   return ms((PUBLISHED[a][CLOUD_REGIONS.indexOf(b)]! + PUBLISHED[b][CLOUD_REGIONS.indexOf(a)]!) / 2);

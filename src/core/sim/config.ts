@@ -1,4 +1,4 @@
-// The world's configuration: flat; what each field means is in `fields.ts`. Checked wherever it comes from outside.
+// The flat configuration of a world, and its validation. `fields.ts` describes each field.
 import type { Micros, NodeId } from '../../base/units.ts';
 import { refuse, ok, type Result } from '../../base/result.ts';
 import { MAX_FIELD_TEXT, type ValueOf } from './field-spec.ts';
@@ -8,35 +8,35 @@ import { ALL_SWITCHES, switchesOf, type AnySwitch } from './switches.ts';
 
 export type { FieldName };
 
-/** The fields with one value each, and two lists, which are checked apart. */
+/** The scalar fields, plus two lists that are validated separately. */
 export type Config = { readonly [Name in FieldName]: ValueOf<Fields[Name]> } & {
-  /** Sync latency of single nodes, where it differs from `syncMicros`; index = node − 1, null = as the others. */
+  /** Per-node overrides of `syncMicros`, indexed by node ID minus 1. Null means no override. */
   readonly nodeSyncMicros: readonly (Micros | null)[];
   readonly switches: readonly AnySwitch[];
 };
 
 export type ProtocolName = Config['protocol'];
 
-/** A world that a person can follow. */
+/** Defaults chosen so that a run is easy to follow. */
 export const DEFAULT_CONFIG = {
   ...Object.fromEntries(FIELD_NAMES.map((name) => [name, FIELDS[name].initial])),
   nodeSyncMicros: [],
   switches: [],
 } as unknown as Config;
 
-/** How long a battery-backed cache takes to have a record safe. The disk behind it is not waited for. */
+/** Time for a battery-backed cache to make a record durable, without waiting for the disk behind it. */
 export const CACHE_MICROS: Micros = 50;
 
-/** The members of a new cluster: n1 to n`nodes`. */
+/** Returns the members of a new cluster: IDs 1 to `nodes`. */
 export const initialMembers = (nodes: number): readonly NodeId[] => Array.from({ length: nodes }, (_, i) => i + 1);
 
-/** Policies that let a message leave before its record is synced: with one of them the world is not Paxos (D2, D3). */
+/** Whether the sync policy sends messages before their records are synced, which violates D2 and D3. */
 export const answersEarly = (c: Config): boolean => c.syncPolicy === 'early' || c.syncPolicy === 'background';
 
-/** Whether the world is unsafe on purpose: a rule is off, answers leave early, or quorums do not intersect. */
+/** Whether the configuration is deliberately unsafe: a rule is disabled, replies precede syncs, or quorums do not intersect. */
 export const isBroken = (c: Config): boolean => c.switches.length > 0 || answersEarly(c) || unsafeQuorums(c) !== null;
 
-/** Whether `value` may stand in `field`; the refusal names field, found and expected. */
+/** Validates one field. The error message names the field, the value found and the value expected. */
 export function checkField(field: FieldName, value: unknown): Result<number | string | boolean> {
   const spec = FIELDS[field];
   const found = said(value);
@@ -53,7 +53,7 @@ export function checkField(field: FieldName, value: unknown): Result<number | st
   return refuse(`${field} is ${found}; expected a whole number from ${spec.min} to ${spec.max}${spec.unit && ` ${spec.unit}`}.`);
 }
 
-/** A whole configuration from something untrusted: missing fields take their defaults, unknown ones are refused. */
+/** Parses an untrusted configuration. Missing fields get their defaults, and unknown fields are rejected. */
 export function checkConfig(found: unknown): Result<Config> {
   if (typeof found !== 'object' || found === null || Array.isArray(found))
     return refuse(`The configuration is ${said(found)}; expected an object.`);
@@ -66,7 +66,7 @@ export function checkConfig(found: unknown): Result<Config> {
   return checkWhole(config as unknown as Config);
 }
 
-/** Whether fields that are right one by one also fit together. */
+/** Checks that individually valid fields are consistent with each other. */
 export function checkWhole(config: Config): Result<Config> {
   const known = switchesOf(config.protocol);
   const foreign = config.switches.find((name) => !known.includes(name));
@@ -94,7 +94,7 @@ function checkSwitches(value: unknown): Result<unknown> {
   return refuse(`switches is ${said(value)}; expected a list of ${ALL_SWITCHES.join(', ')}.`);
 }
 
-// What was found may be megabytes long.
+// Limits values quoted in error messages, because the input may be megabytes long.
 const MAX_SAID = 80;
 function said(found: unknown): string {
   const text = JSON.stringify(found) ?? 'missing';

@@ -1,4 +1,4 @@
-// Ready sets of regions, and time-outs that suit long links.
+// Region presets, and timeouts suited to high-latency links.
 import { ms, type Micros } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type Config } from './config.ts';
 import type { NumberField } from './field-spec.ts';
@@ -11,20 +11,20 @@ export const DEPLOYMENTS = [
   { label: 'Five continents', regions: 'east-us,brazil-south,west-europe,japan-east,australia-east' },
 ] as const;
 
-/** One way within a region. An assumption: the source of the round trips has no figure for it. */
+/** One-way delay within a region. This is an assumption, because the latency source gives no figure. */
 const LOCAL_DELAY: Micros = 500;
 
-/** The settings for these regions, with measured round trips and the clients beside the nodes. */
+/** Returns the settings for these regions, with measured round-trip times and clients colocated with the nodes. */
 export function deployedIn(regions: string): Pick<Config, 'regions' | 'clientRegions' | 'roundTrips' | 'delayMicros'> {
   const { clientRegions, roundTrips, delayMicros } = DEFAULT_CONFIG;
   return { regions, clientRegions, roundTrips, delayMicros: regions === DEFAULT_CONFIG.regions ? delayMicros : LOCAL_DELAY };
 }
 
-/** How many of the longest round trips each time-out should last. */
+/** Minimum length of each timeout, as a multiple of the longest round trip. */
 const ROUND_TRIPS = { resendMicros: 1.25, electionTimeoutMicros: 3, clientTimeoutMicros: 4 } as const;
 const STEP = ms(50);
 
-/** Longer values for the time-outs that are too short for the slowest link. */
+/** Returns longer values for the timeouts that are too short for the slowest link. */
 export function longerTimeouts(config: Config): Partial<Config> {
   const roundTrip = 2 * (longestDelay(config) + config.jitterMicros) + config.syncMicros;
   return Object.fromEntries(

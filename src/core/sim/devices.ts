@@ -1,7 +1,7 @@
-// Kinds of disks, as settings: for the controls and for measurements.
+// Disk presets for the controls and for measurements.
 import type { Config } from './config.ts';
 
-/** What makes a disk the device that it is. */
+/** The configuration fields that define a disk type. */
 export type DeviceSettings = Pick<Config, 'syncMicros' | 'diskKibPerSecond' | 'battery'>;
 export const DEVICE_FIELDS: readonly (keyof DeviceSettings)[] = ['syncMicros', 'diskKibPerSecond', 'battery'];
 
@@ -12,7 +12,7 @@ export interface Device {
 }
 
 /**
- * Round figures of what such disks do. An NVMe disk with power-loss protection syncs in 0.1 ms or less; without it, as most in laptops are, it takes a
+ * Typical round figures. An NVMe disk with power-loss protection syncs in 0.1 ms or less. Without it, as in most laptops, a sync takes a
  * millisecond or more, like other SSDs.
  */
 export const DEVICES: readonly Device[] = [

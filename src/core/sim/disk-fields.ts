@@ -1,4 +1,4 @@
-// What the fields of the disks mean: a part of the table in `fields.ts`.
+// The disk section of the configuration field table in `fields.ts`.
 import { count, micros, percent, ppm, type FieldSpec } from './field-spec.ts';
 
 export const DISK_FIELDS = {

@@ -1,5 +1,5 @@
-// A simulated disk: a write enters the cache at once; one sync at a time makes durable all that was written before it began; a crash keeps
-// the synced rows, and of the rest a seeded prefix whose last row may be torn. Messages that wait for a sync are held here.
+// A simulated disk. Writes enter the cache immediately. One sync runs at a time and makes all earlier writes durable. A crash keeps the
+// synced rows plus a random prefix of the rest, whose last row may be torn. The disk also holds the messages that wait for a sync.
 import { Chunked } from '../../base/chunked.ts';
 import { below, between, chance, type Stream } from '../../base/prng.ts';
 import type { EventNumber, Lsn, Micros, Slot } from '../../base/units.ts';
@@ -10,42 +10,42 @@ import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts
 import type { AnyProtocol, Outgoing, Protocol } from './protocol.ts';
 import { timeOfBytes } from './sizes.ts';
 
-/** A sync under way. */
+/** A sync in progress. */
 export interface Sync {
-  /** It makes the first `covers` rows durable, the last of which is `upTo`. */
+  /** The sync makes the first `covers` rows durable. `upTo` is the LSN of the last of them. */
   readonly covers: number;
   readonly upTo: Lsn;
   readonly began: Micros;
   readonly dueAt: Micros;
-  /** The event at which it began. */
+  /** The event that started the sync. */
   readonly cause: EventNumber;
 }
 
-/** Messages that leave when `afterRows` rows are durable. */
+/** Messages that are sent once `afterRows` rows are durable. */
 export interface Held<P extends AnyProtocol> {
   readonly afterRows: number;
   readonly sends: readonly Outgoing<P>[];
 }
 
-/** Mutable, with one owner; copy with `cloneDisk`. */
+/** Mutable; do not share. Copy with `cloneDisk`. */
 export interface Disk<P extends AnyProtocol = MultiPaxos> {
-  /** All rows, the durable ones first. A row's place is not its lsn. */
+  /** All rows, durable rows first. A row's position is not its LSN. */
   readonly rows: Chunked<DiskRow<P>>;
   durable: number;
   nextLsn: Lsn;
   sync: Sync | null;
   held: Held<P>[];
-  /** A row or a held message waits that is not lazy: a sync is wanted. */
+  /** True if a non-lazy row or a held message needs a sync. */
   wanted: boolean;
-  /** When a group's time is over, while a group is being collected. */
+  /** Deadline of the group commit being collected, or null. */
   groupDueAt: Micros | null;
-  /** Rows that the last crash took, until the node is back. */
+  /** Number of rows lost in the last crash, until the node restarts. */
   lost: number;
-  /** Nothing more can be written. */
+  /** True if the disk accepts no more writes. */
   full: boolean;
-  /** What the battery kept is gone at the next crash. */
+  /** True if rows in the battery-backed cache can be lost in the next crash. */
   batteryFailed: boolean;
-  /** By how much the next sync is held up. */
+  /** Extra delay for the next sync. */
   stall: Micros;
 }
 
@@ -74,7 +74,7 @@ export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): Di
 
 export const cloneDisk = <P extends AnyProtocol>(d: Disk<P>): Disk<P> => ({ ...d, rows: d.rows.clone(), held: d.held.slice() });
 
-/** Puts a record into the write cache. */
+/** Appends a record to the write cache. */
 export function writeRow<P extends AnyProtocol>(disk: Disk<P>, record: P['record'], lazy: boolean): DiskRow<P> {
   const row: DiskRow<P> = { lsn: disk.nextLsn++, record };
   disk.rows.push(row);
@@ -82,13 +82,13 @@ export function writeRow<P extends AnyProtocol>(disk: Disk<P>, record: P['record
   return row;
 }
 
-/** Holds the messages until everything written so far is durable. */
+/** Holds the messages until all earlier writes are durable. */
 export function hold<P extends AnyProtocol>(disk: Disk<P>, sends: readonly Outgoing<P>[]): void {
   disk.held.push({ afterRows: disk.rows.length, sends });
   disk.wanted = true;
 }
 
-/** Whether a sync may begin now: 'now', after the group's time ('later'), or not at all. */
+/** Returns whether a sync should start 'now', at the group commit deadline ('later'), or not at all ('no'). */
 export function syncReadiness(disk: AnyDisk, config: Config): 'now' | 'later' | 'no' {
   if (disk.sync !== null || !disk.wanted || disk.durable === disk.rows.length) return 'no';
   if (config.syncPolicy === 'each') return 'now';
@@ -99,7 +99,7 @@ export function syncReadiness(disk: AnyDisk, config: Config): 'now' | 'later' | 
 
 const coveredBy = (disk: AnyDisk, config: Config): number => (config.syncPolicy === 'each' ? disk.durable + 1 : disk.rows.length);
 
-/** Begins a sync of all that is written, or of one record (policy each). Its latency is at least 1 µs (T3). */
+/** Starts a sync of all written rows, or of one row under the `each` policy. The latency is at least 1 µs (T3). */
 export function beginSync(disk: AnyDisk, config: Config, now: Micros, latency: Micros, cause: EventNumber): Sync {
   const covers = coveredBy(disk, config);
   const sync: Sync = { covers, upTo: disk.rows.get(covers - 1)!.lsn, began: now, dueAt: now + Math.max(1, latency + disk.stall), cause };
@@ -110,7 +110,7 @@ export function beginSync(disk: AnyDisk, config: Config, now: Micros, latency: M
   return sync;
 }
 
-/** The sync is complete: returns what it releases. */
+/** Completes the sync. Returns the number of synced rows and the released messages. */
 export function endSync<P extends AnyProtocol>(disk: Disk<P>): { readonly rows: number; readonly released: readonly Outgoing<P>[] } {
   const { covers } = disk.sync!;
   const rows = covers - disk.durable;
@@ -124,7 +124,7 @@ export function endSync<P extends AnyProtocol>(disk: Disk<P>): { readonly rows: 
   return { rows, released };
 }
 
-/** How long the next sync takes: the node's latency, more or less by the jitter, and the time that its bytes take. */
+/** Draws the duration of the next sync: the node's latency with jitter, plus the transfer time. */
 export function drawSyncLatency(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: Config, node: number, stream: Stream): Micros {
   const base = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
   const spread = Math.floor((base * config.syncJitterPercent) / 100);
@@ -133,7 +133,7 @@ export function drawSyncLatency(rules: Protocol<AnyProtocol>, disk: AnyDisk, con
   return latency + Math.floor(timeOfBytes(bytesOf(rules, disk, disk.durable, coveredBy(disk, config)), config.diskKibPerSecond));
 }
 
-/** How long a node needs to read its whole disk and to replay what stands there. */
+/** Returns the time that a node needs to read and replay its entire disk. */
 export function recoveryMicros(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: Config): Micros {
   const rows = disk.rows.length;
   return Math.floor(timeOfBytes(bytesOf(rules, disk, 0, rows), config.diskKibPerSecond)) + rows * config.replayMicros;
@@ -145,24 +145,27 @@ function bytesOf(rules: Protocol<AnyProtocol>, disk: AnyDisk, from: number, to: 
   return bytes;
 }
 
-/** One torn row in this many crashes that lose something. */
+/** Probability of a torn row in a crash that loses data. */
 const TORN_PPM = 400_000;
 
-/** What a cache whose battery has failed may have kept to itself, in rows. */
+/** Maximum synced rows lost in a crash after a battery failure. */
 const CACHE_ROWS = 64;
 
-/** A crash: what is gone, and whether the last row left is torn. `kept`: how many of the unsynced rows are left (0: a power failure); null: chance has it. */
+/**
+ * Simulates a crash, and returns the lost rows and whether the last remaining row is torn. `kept` is the number of unsynced rows that
+ * survive: 0 for a power failure, or null for a random number.
+ */
 export function crashDisk(
   disk: AnyDisk,
   config: Config,
   stream: Stream,
   kept: number | null,
 ): { readonly lost: readonly Lsn[]; readonly torn: boolean } {
-  // What the battery kept, and the disk behind it had not.
+  // With a failed battery, rows that were only in the cache are lost.
   if (config.battery && disk.batteryFailed && disk.durable > 1) disk.durable -= below(stream, Math.min(CACHE_ROWS, disk.durable - 1) + 1);
   const unsynced = disk.rows.length - disk.durable;
   const keep = kept === null ? below(stream, unsynced + 1) : Math.min(kept, unsynced);
-  // D7: the disk writes a record before its mark, so a torn record has none.
+  // D7: a record is written before its completion mark, so a torn record has no mark.
   const torn = kept === null && keep < unsynced && chance(stream, TORN_PPM);
   const lost: Lsn[] = [];
   for (let i = disk.durable + keep; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
@@ -173,7 +176,7 @@ export function crashDisk(
   return { lost, torn };
 }
 
-/** The node stops of itself: what was not synced, and what waited for it, is gone. Returns the lsns. */
+/** Discards unsynced rows and held messages when a node halts itself. Returns the lost LSNs. */
 export function dropUnsynced(disk: AnyDisk): Lsn[] {
   const lost: Lsn[] = [];
   for (let i = disk.durable; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
@@ -183,8 +186,8 @@ export function dropUnsynced(disk: AnyDisk): Lsn[] {
 }
 
 /**
- * D6: removes the durable rows before the checkpoint's own that it covers: votes and learned entries up to `index`, older promises and
- * checkpoints (it carries the promise). Returns their lsns.
+ * D6: removes the durable rows that precede the checkpoint and are covered by it: votes and learned entries through `index`, and older
+ * promises and checkpoints (the checkpoint includes the promise). Returns their LSNs.
  */
 export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot): Lsn[] {
   const at = checkpointRow(rules, disk, index, disk.durable) ?? checkpointRow(rules, disk, index, disk.rows.length) ?? -1;
@@ -203,7 +206,7 @@ export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index:
   return gone;
 }
 
-// The last of the first `rows` rows that holds a checkpoint of the index or a later one.
+// Finds the last of the first `rows` rows that holds a checkpoint at or after `index`.
 function checkpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot, rows: number): number | null {
   for (let i = rows - 1; i >= 0; i--) {
     const covers = rules.checkpointIn(disk.rows.get(i)!.record);
@@ -212,7 +215,7 @@ function checkpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot,
   return null;
 }
 
-/** D7: an invalid last record without its mark was never synced: it ends the log. Returns the lsns cut off. */
+/** D7: removes torn records from the end of the log, since they were never synced. Returns their LSNs. */
 export function cutTornTail(disk: AnyDisk): Lsn[] {
   const cut: Lsn[] = [];
   while (disk.rows.length > 0 && disk.rows.get(disk.rows.length - 1)!.flaw === 'torn') {
@@ -223,7 +226,7 @@ export function cutTornTail(disk: AnyDisk): Lsn[] {
   return cut;
 }
 
-/** D7: why the log cannot be trusted, in words; null where it can. What a crash tore is cut off before. */
+/** D7: returns the reason why the log cannot be trusted, or null. Remove the torn tail first. */
 export function damageOf(disk: AnyDisk): string | null {
   for (let i = 0; i < disk.rows.length; i++) {
     const row = disk.rows.get(i)!;
@@ -236,12 +239,11 @@ export function damageOf(disk: AnyDisk): string | null {
   return null;
 }
 
-/** The records, in order. */
 export function* recordsOf<P extends AnyProtocol>(disk: Disk<P>): Generator<P['record']> {
   for (let i = 0; i < disk.rows.length; i++) yield disk.rows.get(i)!.record;
 }
 
-/** How many sessions any one client has opened, by the commands and the checkpoints on these disks. */
+/** Returns the highest number of sessions that any client has opened, according to the commands and checkpoints on these disks. */
 export function sessionsUsed(rules: Protocol<AnyProtocol>, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
   let used = 0;
   for (const rows of disks)

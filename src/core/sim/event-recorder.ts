@@ -1,24 +1,24 @@
-// What the event being executed has done so far, to be told in its record. Lists are made only where something is put into them: most events
-// do little, and a list for each of them would cost more than the event.
+// Collects the results of the current event for its `EventRecord`. Lists are allocated lazily, because most events do little and the
+// allocations would cost more than the event itself.
 import type { NodeId } from '../../base/units.ts';
 import type { Flight, WorldNote } from './events.ts';
 import type { DiskRow } from './inputs.ts';
 import type { AnyProtocol } from './protocol.ts';
 
-// Not frozen: V8 makes an object for each step of a loop over a frozen list, and every event has several such loops.
+// Not frozen: V8 allocates an object for each iteration over a frozen array, and every event has several such loops.
 const NOTHING: readonly never[] = [];
 
-// The list with the item at its end; a new list only where there was none.
+// Appends the item in place, allocating a list only if `list` is the shared empty list.
 function added<T>(list: readonly T[], item: T): readonly T[] {
   if (list === NOTHING) return [item];
   (list as T[]).push(item);
   return list;
 }
 
-/** One owner, the world. */
+/** Mutable; owned by the world. */
 export class EventRecorder<P extends AnyProtocol> {
   notes: readonly P['note'][] = NOTHING;
-  /** For each note the node it is of; null where all are the actor's. */
+  /** The node that produced each note, or null if the event's actor produced them all. */
   noteActors: NodeId[] | null = null;
   worldNotes: readonly WorldNote<P>[] = NOTHING;
   sent: readonly Flight<P>[] = NOTHING;
@@ -42,7 +42,7 @@ export class EventRecorder<P extends AnyProtocol> {
     this.written = added(this.written, row);
   }
 
-  /** From now on each note is told with its node: an input that concerns several. */
+  /** Starts recording the node of each note, for an input that affects several nodes. */
   tellActors(): void {
     this.noteActors = [];
   }

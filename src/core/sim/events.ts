@@ -1,5 +1,5 @@
-// What happened at one event, in full: made by `world.step()`, read by checks, event wording, exports and pictures. Values.
-// Records are not kept by the world; any stretch of a run can be had again by re-execution.
+// Immutable records of events, produced by `world.step()` for checks, event descriptions, exports and diagrams. The world does not store
+// them; any range of a run can be recreated by re-execution.
 import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } from '../../base/units.ts';
 import type { Operation, OperationResult } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
@@ -7,41 +7,41 @@ import type { DiskRow, Input } from './inputs.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from './protocol.ts';
 
-/** A message under way. */
+/** An in-flight message. */
 export interface Flight<P extends AnyProtocol = MultiPaxos> {
   readonly id: number;
   readonly from: Address;
   readonly to: Address;
   readonly message: P['message'];
   readonly sentAt: Micros;
-  /** When it arrives, or, where `fate` says that it is lost, when that happens. */
+  /** Time when the message arrives or, depending on `fate`, is lost. */
   readonly endsAt: Micros;
-  /** When it would arrive; after `endsAt` where it is lost on the way. */
+  /** Time when the message would arrive. Later than `endsAt` if it is lost in transit. */
   readonly arrivesAt: Micros;
   readonly fate: 'arrive' | 'lost' | 'cut';
-  /** The event that sent it. */
+  /** The event that sent the message. */
   readonly sentBy: EventNumber;
-  /** The flight that it is a copy of. */
+  /** ID of the flight that this flight duplicates. */
   readonly copyOf?: number;
-  /** It stays at its receiver until somebody delivers it. */
+  /** Set if the message is held at its receiver until it is delivered manually. */
   readonly waits?: true;
 }
 
 export type Happening<P extends AnyProtocol = MultiPaxos> =
-  /** A message arrives and is handled. To a node itself (`from` = `to`): released by a sync, no network. */
+  /** A message is delivered and handled. If `from` equals `to`, a sync released it and it bypassed the network. */
   | { readonly kind: 'deliver'; readonly flight: Flight<P> }
-  /** A message is gone: lost by the network, at a cut link, at a node that is down, or by hand. */
+  /** A message is lost to packet loss, a cut link, a node that is down, or a manual drop. */
   | { readonly kind: 'lose'; readonly flight: Flight<P>; readonly why: 'loss' | 'cut' | 'down' | 'hand' }
-  /** A disk begins a sync of all rows up to `upTo` (when a group's time is over). */
+  /** A group commit deadline passes, and the disk starts a sync. */
   | { readonly kind: 'group'; readonly node: NodeId }
-  /** A sync is complete: rows up to `upTo` are durable, `released` leaves or is delivered to the node itself. */
+  /** A sync completes. Rows through `upTo` are durable, and the messages waiting for them are released. */
   | { readonly kind: 'sync'; readonly node: NodeId; readonly upTo: Lsn; readonly rows: number; readonly began: Micros }
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
-  /** A client sends its next command, stops waiting and sends the same again, or asks again where nobody led. */
+  /** A client sends its next command, retries after a timeout, or retries after finding no leader. */
   | { readonly kind: 'client'; readonly client: ClientId; readonly session: SessionId; readonly what: 'next' | 'timeout' | 'retry' }
   | { readonly kind: 'input'; readonly input: Input };
 
-/** What a client or the world did, beside the nodes' notes. */
+/** An action of a client or the simulator, as opposed to a node's note. */
 export type WorldNote<P extends AnyProtocol = MultiPaxos> =
   | {
       readonly kind: 'invoke';
@@ -70,22 +70,22 @@ export type WorldNote<P extends AnyProtocol = MultiPaxos> =
       readonly sequence: number;
       readonly leader: NodeId;
     }
-  /** A crash: the rows that are gone, and whether the last that is left is torn. */
+  /** A node crashed, losing the `lost` rows. `torn` is true if the last remaining row is torn. */
   | { readonly kind: 'crashed'; readonly node: NodeId; readonly lost: readonly Lsn[]; readonly torn: boolean }
-  /** Rows that recovery cut from the tail. */
+  /** Recovery removed torn rows from the end of the log. */
   | { readonly kind: 'cut-tail'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
   | { readonly kind: 'sync-begins'; readonly node: NodeId; readonly upTo: Lsn; readonly dueAt: Micros }
-  /** A paused node put the event aside. */
+  /** A paused node deferred the event. */
   | { readonly kind: 'deferred'; readonly node: NodeId }
-  /** The node's processor is busy: the message or timer waits its turn. */
+  /** The node's processor is busy, so the message or timer is queued. */
   | { readonly kind: 'busy'; readonly node: NodeId; readonly waiting: number }
-  /** D6: rows that were cut from the log. */
+  /** D6: rows were truncated from the log. */
   | { readonly kind: 'truncated'; readonly node: NodeId; readonly lsns: readonly Lsn[] }
-  /** A write failed: the disk is full, and the node stops. */
+  /** A write failed because the disk is full, and the node stopped. */
   | { readonly kind: 'disk-full'; readonly node: NodeId }
-  /** A new node is there. */
+  /** A node was added. */
   | { readonly kind: 'added'; readonly node: NodeId }
-  /** Taken out of the air by hand. */
+  /** An in-flight message was dropped manually. */
   | { readonly kind: 'dropped'; readonly flight: Flight<P> }
   /** The input could not take effect. */
   | { readonly kind: 'refused'; readonly why: string };
@@ -93,36 +93,36 @@ export type WorldNote<P extends AnyProtocol = MultiPaxos> =
 export interface EventRecord<P extends AnyProtocol = MultiPaxos> {
   readonly number: EventNumber;
   readonly at: Micros;
-  /** The event that made this one happen; null for inputs and the start. */
+  /** The event that caused this event; null for inputs and at startup. */
   readonly cause: EventNumber | null;
-  /** Who acts: a node, a client, or 0 for the world. */
+  /** The acting node or client, or 0 for the simulator. */
   readonly actor: Address;
   readonly happening: Happening<P>;
-  /** The acting node's notes, in order. (A power failure has notes of all nodes: see `noteActors`.) */
+  /** The acting node's notes, in order. A power failure has notes from all nodes; see `noteActors`. */
   readonly notes: readonly P['note'][];
-  /** For each note the node it is of; null where all are the actor's. */
+  /** The node that produced each note, or null if the actor produced them all. */
   readonly noteActors: readonly NodeId[] | null;
   readonly worldNotes: readonly WorldNote<P>[];
   readonly sent: readonly Flight<P>[];
   readonly written: readonly DiskRow<P>[];
-  /** How many messages wait for `written` to be synced. */
+  /** Number of messages waiting for `written` to be synced. */
   readonly held: number;
 }
 
-/** What an invariant found. */
+/** A violation of a safety invariant. */
 export interface Violation {
-  /** `I1` … */
+  /** The invariant's ID, such as `I1`. */
   readonly invariant: string;
   readonly event: EventNumber;
   readonly nodes: readonly NodeId[];
   readonly slot: number | null;
-  /** One sentence: which rule of safety does not hold, here. */
+  /** A one-sentence summary of the violation. */
   readonly says: string;
-  /** The two facts that disagree, a sentence each. */
+  /** The two conflicting facts, one sentence each. */
   readonly facts: readonly [string, string];
 }
 
-/** For what is the same in every protocol. */
+/** An event record of either protocol, for protocol-independent code. */
 export type AnyRecord = EventRecord<AnyProtocol>;
 export type AnyFlight = Flight<AnyProtocol>;
 export type AnyMessage = AnyProtocol['message'];

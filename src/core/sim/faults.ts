@@ -1,4 +1,5 @@
-// Inputs carried out: crashes, cuts, single messages, controls, a person's commands. One that cannot take effect changes nothing and says why.
+// Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
+// the reason.
 import { assertNever } from '../../base/assert.ts';
 import { nameOf, YOU, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
@@ -15,10 +16,10 @@ import type { AnyProtocol } from './protocol.ts';
 import { bootNode, makeSimNode, settingsOf, type SimNode } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
 
-/** The most that one message can be held up by hand: ten minutes. */
+/** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY: Micros = 600_000_000;
 
-/** Carries the input out; returns who acts in it. */
+/** Applies the input and returns the address of its actor. */
 export function carryOut(world: AnyWorld, input: Input): Address {
   const refused = refusal(world, input);
   if (refused !== null) {
@@ -234,7 +235,7 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
   world.note({ kind: 'refused', why: `n${n.id}’s log has no record ${lsn}.` });
 }
 
-// Everything volatile is gone at once: memories, caches, messages. The clients are elsewhere, and wait.
+// Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.
 function powerFailure(world: AnyWorld): Address {
   world.recorder.tellActors();
   for (const f of world.flights()) world.agenda.takeFlight(f.id);
@@ -286,7 +287,7 @@ function onFlight(world: AnyWorld, input: FlightInput): Address {
       world.launch({ ...flight, fate: 'arrive', waits: true });
       break;
     case 'deliver':
-      // Ahead of what else arrives in this instant.
+      // Deliver before any other message that arrives at this instant.
       world.launch(arriving(flight, world.now), RANK.local);
       break;
     default:
@@ -295,13 +296,13 @@ function onFlight(world: AnyWorld, input: FlightInput): Address {
   return flight.from;
 }
 
-/** The flight as one that arrives at a time, whatever was to become of it. */
+/** Returns a copy of the flight that arrives at `at`, regardless of its original fate. */
 function arriving(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
   const { waits: _, ...rest } = flight;
   return { ...rest, fate: 'arrive', endsAt: at, arrivesAt: at };
 }
 
-// What waits to be delivered goes in by itself, in the order in which it was sent.
+// Releases all held messages in the order in which they were sent.
 function releaseHeldMessages(world: AnyWorld): void {
   for (const { id, endsAt } of world.agenda.held()) {
     const flight = world.agenda.takeFlight(id)!;
@@ -309,16 +310,16 @@ function releaseHeldMessages(world: AnyWorld): void {
   }
 }
 
-// A message that waits at a node just resumed has arrived already: it is late from now on. One that waits to be delivered goes in by itself then.
+// Delays a flight and releases it if it is held. A message that already reached a just-resumed node is delayed from `now`.
 function later({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
   const endsAt = Math.max(flight.endsAt, now) + byMicros;
   return { ...flight, endsAt, arrivesAt: Math.max(flight.arrivesAt, now) + byMicros };
 }
 
-/** Nodes at most, members and others: their votes are counted in the bits of a word. */
+/** Maximum number of nodes, including non-members, because votes are stored in a bitmask. */
 const MAX_NODES = 15;
 
-// M5: an empty disk of its own, and no part in anything until the log says so.
+// M5: adds a node with an empty disk. It is not a member until a configuration entry includes it.
 function addNode(world: AnyWorld): Address {
   const id = world.nodes.length + 1;
   const n = makeSimNode(world.rules, id, world.config, settingsOf(world), undefined);
@@ -339,10 +340,10 @@ function askLeader(world: AnyWorld, input: Extract<Input, { kind: 'transfer' | '
   return leader;
 }
 
-/** Sessions that a person may have open at once. */
+/** Maximum number of sessions that the user may have open. */
 const MAX_SESSIONS = 64;
 
-// S1: each command of a person's that is outstanding has a session to itself.
+// S1: each of the user's outstanding commands has its own session.
 function command(world: AnyWorld, operation: Operation, to: NodeId | undefined, mode: ReadMode): Address {
   let s = world.sessions.find((x) => x.client === YOU && x.state === 'idle');
   if (s === undefined) {
@@ -358,7 +359,7 @@ function command(world: AnyWorld, operation: Operation, to: NodeId | undefined, 
   return YOU;
 }
 
-// Whom a client would ask: whoever answered last, or the node that leads by its own account; the protocol redirects the rest.
+// Returns the running node with the newest claim to leadership, or `fallback`. The protocol redirects a wrong guess.
 function likelyLeader(world: AnyWorld, otherwise: NodeId): NodeId {
   let best = otherwise;
   let latest = 0;
@@ -371,7 +372,7 @@ function likelyLeader(world: AnyWorld, otherwise: NodeId): NodeId {
   return best;
 }
 
-// E10.
+// E10: validates the `round` and `proposer` options of a campaign input.
 function whyNotThatBallot(world: AnyWorld, input: Input): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const { node } = world.node(input.node);

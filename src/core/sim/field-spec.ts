@@ -1,4 +1,4 @@
-// The form of a field's entry in the tables of fields, and short ways to write one.
+// Types and builders for the entries of the configuration field tables.
 export interface NumberField {
   readonly type: 'number';
   readonly unit: 'µs' | '%' | 'ppm' | '';
@@ -15,37 +15,36 @@ interface FlagField {
   readonly type: 'flag';
   readonly initial: boolean;
 }
-/** Characters of a text field, at most. */
 export const MAX_FIELD_TEXT = 4_000;
-/** One word, without spaces. */
+/** A field whose value is a single word, without spaces. */
 interface TextField {
   readonly type: 'text';
   readonly initial: string;
-  /** Whether a text other than `initial` may stand in it. */
+  /** Validates a value other than `initial`. */
   readonly fits: (text: string) => boolean;
-  /** What may stand in it, for a refusal. */
+  /** Description of the valid values, for error messages. */
   readonly expected: string;
 }
 export type FieldSpec = (NumberField | ChoiceField | FlagField | TextField) & {
-  /** Its name in scenarios: `sync=3ms`. */
+  /** The option name in scenarios, as in `sync=3ms`. */
   readonly option?: string;
   readonly label: string;
-  /** One sentence: what it does. */
+  /** A one-sentence description of the field's effect. */
   readonly does: string;
-  /** Whether it takes effect in the running world. Otherwise it needs a new one. */
+  /** Whether the field can change in a running world. Otherwise a change requires a new world. */
   readonly live: boolean;
   readonly group: 'cluster' | 'network' | 'disks' | 'clients';
-  /** The only protocol that reads it; absent: every protocol does. */
+  /** The only protocol that uses the field. Absent if all protocols do. */
   readonly only?: 'multi-paxos';
-  /** What 0 stands for, where it is not a quantity. */
+  /** Label for the value 0 if it has a special meaning. */
   readonly zero?: string;
-  /** The first version of trace files that has it, and its value in older runs if that is not `initial`. */
+  /** The first trace file version with this field, and its value in older runs if that differs from `initial`. */
   readonly added?: { readonly version: number; readonly before?: number | string | boolean };
-  /** A heading inside the group; none: the group's first fields. */
+  /** Subheading within the group. Fields without one come first. */
   readonly part?: string;
 };
 
-/** What a configuration has in the field. */
+/** The type of the field's value in a configuration. */
 export type ValueOf<Spec> = Spec extends { readonly type: 'flag' }
   ? boolean
   : Spec extends { readonly type: 'choice'; readonly choices: readonly (infer Choice)[] }

@@ -1,5 +1,5 @@
-// The fields of the configuration: what each means, as one sentence of the fault model, its unit and range, its value in a new world, its name in
-// scenarios, and whether it can change in a running world (as a journalled input). Everything else that knows fields is made from this table.
+// The table of configuration fields: description, unit, range, default, scenario option name, and whether the field can change in a running
+// world (as a journaled input). All other code that depends on the fields is derived from this table.
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
 import { count, micros, ppm, type FieldSpec } from './field-spec.ts';

@@ -1,4 +1,4 @@
-// Everything that reaches a world from outside. An input is journalled before it takes effect (T6); with the header, the journal is the run.
+// External inputs to a world. Each input is journaled before it takes effect (T6), so the header and the journal fully determine a run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
 import type { MembershipPolicy } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
@@ -9,61 +9,61 @@ import type { AnyProtocol } from './protocol.ts';
 export type Input =
   /** Changes a live field of the configuration. */
   | { readonly kind: 'set'; readonly field: FieldName; readonly value: number | string | boolean }
-  /** Sync latency of one node; null: as the others. */
+  /** Overrides one node's sync latency. Null removes the override. */
   | { readonly kind: 'set-node-sync'; readonly node: NodeId; readonly micros: Micros | null }
-  /** `keeps`: how many of the records that are not synced are on the disk all the same; absent: chance has it. */
+  /** `keeps` is the number of unsynced records that survive the crash; random if absent. */
   | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps?: number }
   | { readonly kind: 'restart'; readonly node: NodeId }
-  /** The node handles nothing until it is resumed; its messages and timers wait. */
+  /** Pauses the node. Its messages and timers are deferred until it resumes. */
   | { readonly kind: 'pause'; readonly node: NodeId }
   | { readonly kind: 'resume'; readonly node: NodeId }
-  /** The node's disk is emptied; the node must be down. */
+  /** Wipes the disk of a crashed node. */
   | { readonly kind: 'lose-disk'; readonly node: NodeId }
-  /** The record is damaged where it lies; the node must be down. */
+  /** Corrupts one record on the disk of a crashed node. */
   | { readonly kind: 'damage'; readonly node: NodeId; readonly lsn: Lsn }
-  /** Messages pass only within a group. Nodes in no group are cut off from all. */
+  /** Messages pass only within a group. Nodes in no group are isolated. */
   | { readonly kind: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
   /** Cuts one direction of one link. */
   | { readonly kind: 'cut'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'mend'; readonly from: NodeId; readonly to: NodeId }
-  /** Cuts every link of the node, both ways, its clients' as well. */
+  /** Cuts all of the node's links in both directions, including links to clients. */
   | { readonly kind: 'isolate'; readonly node: NodeId }
-  /** Mends every link. */
+  /** Restores all links. */
   | { readonly kind: 'heal' }
-  /** On a message under way, by its flight's id. */
+  /** These inputs target an in-flight message by its flight ID. */
   | { readonly kind: 'drop'; readonly flight: number }
   | { readonly kind: 'delay'; readonly flight: number; readonly byMicros: Micros }
   | { readonly kind: 'duplicate'; readonly flight: number }
-  /** It waits at its receiver until it is delivered. */
+  /** Holds the message at its receiver until it is delivered manually. */
   | { readonly kind: 'hold'; readonly flight: number }
-  /** It arrives now, before everything else that is under way. */
+  /** Delivers the message immediately, ahead of all other in-flight messages. */
   | { readonly kind: 'deliver'; readonly flight: number }
-  /** The person sends a command, to a node or to whoever seems to lead. */
+  /** The user sends a command to node `to`, or to the likely leader. */
   | { readonly kind: 'command'; readonly operation: Operation; readonly to?: NodeId; readonly mode?: ReadMode }
-  /** The node's election time-out fires now. E10: `round` numbers its ballot, and `proposer` lets a node do it that is no acceptor. */
+  /** Fires the node's election timeout immediately. E10: `round` sets the ballot's round, and `proposer` lets a non-acceptor campaign. */
   | { readonly kind: 'campaign'; readonly node: NodeId; readonly round?: number; readonly proposer?: true }
-  /** An operator asks whoever leads to let this node lead (H1). */
+  /** An operator requests a leadership transfer to this node (H1). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** The disk's sync under way, or its next one, takes this much longer. */
+  /** Delays the disk's current or next sync by `micros`. */
   | { readonly kind: 'stall'; readonly node: NodeId; readonly micros: Micros }
-  /** Writes fail from now on: at its next write the node stops and says so. Freed: it comes back from its disk. */
+  /** Makes writes fail, so the node stops at its next write. After `free-disk`, it restarts from its disk. */
   | { readonly kind: 'fill-disk'; readonly node: NodeId }
   | { readonly kind: 'free-disk'; readonly node: NodeId }
-  /** The battery behind the write cache fails: what a crash finds there is gone, synced in name or not. */
+  /** Fails the write cache's battery, so a crash can lose cached rows even if they were reported as synced. */
   | { readonly kind: 'battery-failure'; readonly node: NodeId }
-  /** A new node with an empty disk, a learner until the log makes it a member (M5). */
+  /** Adds a node with an empty disk. It is a learner until a configuration entry makes it a member (M5). */
   | { readonly kind: 'add-node' }
-  /** An operator asks whoever leads for other members (M1). */
+  /** An operator requests a membership change from the leader (M1). */
   | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
-  /** An operator asks whoever leads to give up the change of members that is under way (M7). */
+  /** An operator asks the leader to cancel the membership change in progress (M7). */
   | { readonly kind: 'cancel-reconfigure' }
-  /** Every node loses its memory and what its disk had not synced, every message is gone, and all nodes restart from their disks. */
+  /** All nodes lose their memory and unsynced writes, all in-flight messages are lost, and the nodes restart from their disks. */
   | { readonly kind: 'power-failure' }
-  /** A person has read what a check found, and the run goes on in spite of it (core/history/moment.ts). Nothing in the world changes. */
+  /** The user continues the run after a violation (core/history/moment.ts). The world does not change. */
   | { readonly kind: 'go-on' };
 
 export type InputKind = Input['kind'];
-/** Those on one message under way. */
+/** An input that targets one in-flight message. */
 export type FlightInput = Extract<Input, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */
@@ -71,22 +71,27 @@ export interface JournalEntry {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly input: Input;
-  /** Made by the same press as the one before it: both are one act, which is undone as a whole. The store keeps it, a trace file does not. */
+  /**
+   * Set if the same user action produced the previous entry, so that both are undone together. Persisted in the store but not in trace
+   * files.
+   */
   readonly joined?: true;
 }
 
-/** A row of a node's disk. `torn`: its checksum does not fit, and its mark (D7) is missing. `damaged`: its checksum does not fit, and its mark is there. */
+/**
+ * A row on a node's disk. A `torn` row has a bad checksum and no completion mark (D7). A `damaged` row has a bad checksum but has the mark.
+ */
 export interface DiskRow<P extends AnyProtocol = AnyProtocol> {
   readonly lsn: Lsn;
   readonly record: P['record'];
   readonly flaw?: 'torn' | 'damaged';
 }
 
-/** What a run starts from. */
+/** The initial conditions of a run. */
 export interface RunHeader<P extends AnyProtocol = AnyProtocol> {
   readonly config: Config;
-  /** Disks to recover from, in node order; absent: new, empty disks. */
+  /** Disks to recover from, in node order. If absent, all disks start empty. */
   readonly disks?: readonly (readonly DiskRow<P>[])[];
-  /** How many inputs the run came with, its first ones: what a scenario’s script did, not a person. Absent: none. */
+  /** Number of leading journal inputs that came from a scenario script instead of the user. Absent means 0. */
   readonly scripted?: number;
 }

@@ -1,13 +1,13 @@
-// The running digest of a run: what of each event goes into it (T7). A change here changes every golden digest.
+// Defines how each event contributes to the run digest (T7). Any change here changes every golden digest.
 import { mix, type Digest } from '../../base/digest.ts';
 import type { EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 
-/** Mixes one event in: when, who, what kind, what it sent and wrote. How it left the node that acted, its protocol knows. */
+/** Hashes an event's time, actor, kind, messages and writes. The protocol hashes the resulting node state (`mixNode`). */
 export function mixRecord(d: Digest, r: EventRecord<AnyProtocol>): void {
   const { kind } = r.happening;
   mix(d, r.at);
-  // The two most common kinds are spared the look-up.
+  // Skip the dynamic lookup for the two most common kinds.
   mix(d, r.actor * 8 + (kind === 'deliver' ? KIND.deliver : kind === 'sync' ? KIND.sync : KIND[kind]));
   for (const f of r.sent) mix(d, f.arrivesAt * 128 + f.to);
   for (const w of r.written) mix(d, w.lsn);

@@ -1,5 +1,5 @@
-// The simulated network: per message a delay, perhaps a loss or a copy; directed cuts. What a node sends passes its network card first, whoever it is
-// for, and then its link. A message that is lost still travels a while, so that its loss is an event of its own.
+// Simulated network with per-message delay, loss and duplication, and directed link cuts. A node's messages pass through its network card
+// and then the link. A lost message travels part of the way, so that the loss is a separate event.
 import { between, chance, cloneStream, makeStream, pick, type Stream } from '../../base/prng.ts';
 import { isClient, type Address, type EventNumber, type Micros } from '../../base/units.ts';
 import type { Config } from './config.ts';
@@ -8,9 +8,9 @@ import type { AnyProtocol, Protocol } from './protocol.ts';
 import { linkDelay } from './regions.ts';
 import { timeOfBytes } from './sizes.ts';
 
-/** What a heavy-tailed delay adds, in per cent of the delay: most nothing, one in sixteen ten times as much. */
+/** Extra delay of the heavy-tailed distribution, in percent of the base delay. One message in sixteen takes ten times as long. */
 const HEAVY_PERCENT = [0, 0, 0, 0, 0, 0, 0, 0, 5, 10, 20, 40, 80, 150, 300, 900];
-/** When the last byte of the message is through what `free` keeps, which carries one after another. */
+/** Queues `bytes` on the link or card `key` and returns the time at which the last byte is sent. Updates `free`. */
 function passed(free: Map<number, number>, key: number, now: Micros, bytes: number, kibPerSecond: number): Micros {
   const done = Math.max(now, free.get(key) ?? 0) + timeOfBytes(bytes, kibPerSecond);
   free.set(key, done);
@@ -19,7 +19,7 @@ function passed(free: Map<number, number>, key: number, now: Micros, bytes: numb
 
 const linkKey = (from: Address, to: Address): number => from * 1000 + to;
 
-/** Owned; copy with `clone()`. */
+/** Network state of one world. Mutable; use `clone()` to copy. */
 export class Network<P extends AnyProtocol> {
   private readonly rules: Protocol<P>;
   private delays: Stream;
@@ -27,11 +27,11 @@ export class Network<P extends AnyProtocol> {
   private copies: Stream;
   private nextId = 1;
   private cut = new Set<number>();
-  /** Nodes cut off from everybody: from clients that come later as well. */
+  /** Nodes cut off from all peers, including clients that join later. */
   private isolated = new Set<Address>();
-  /** Per link the latest arrival so far, for links that keep order. */
+  /** Latest arrival time per link, used to enforce FIFO order. */
   private latest = new Map<number, Micros>();
-  /** When each link, and each node's card, is free again, where bandwidth is bounded. In µs, not rounded. */
+  /** Time at which each bandwidth-limited link or card becomes idle, in fractional microseconds. */
   private linkFree = new Map<number, number>();
   private cardFree = new Map<Address, number>();
 
@@ -46,7 +46,7 @@ export class Network<P extends AnyProtocol> {
     return this.cut.size > 0 && this.cut.has(linkKey(from, to));
   }
 
-  /** Every directed link that is cut. */
+  /** Returns all cut links as `[from, to]` pairs. */
   cuts(): readonly (readonly [Address, Address])[] {
     return [...this.cut].map((k) => [Math.floor(k / 1000), k % 1000] as const);
   }
@@ -57,13 +57,13 @@ export class Network<P extends AnyProtocol> {
     else this.cut.delete(linkKey(from, to));
   }
 
-  /** Cuts every link of the node with the others, both ways. */
+  /** Cuts the links between `node` and `others` in both directions. */
   isolate(node: Address, others: readonly Address[]): void {
     this.isolated.add(node);
     for (const other of others) this.setBoth(node, other);
   }
 
-  /** Somebody new: not to be reached from where nobody is. */
+  /** Adds an address and cuts its links to isolated nodes. */
   join(address: Address): void {
     for (const node of this.isolated) this.setBoth(node, address);
   }
@@ -73,7 +73,7 @@ export class Network<P extends AnyProtocol> {
     this.isolated.clear();
   }
 
-  /** Puts a message on its way: one flight, or two where the network duplicates it. `now`: when its sender is done with it. */
+  /** Sends a message. Returns one flight, or two if the network duplicates it. `now` is when the sender finishes processing it. */
   send(config: Config, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): readonly Flight<P>[] {
     const left = this.throughCard(config, from, message, now);
     const flight = this.launch(config, from, to, message, left, sentBy);
@@ -81,17 +81,17 @@ export class Network<P extends AnyProtocol> {
     return [flight, { ...this.launch(config, from, to, message, left, sentBy), copyOf: flight.id }];
   }
 
-  /** Until when a node's card has something to send. */
+  /** Returns the time at which the node's network card becomes idle. */
   cardBusyUntil(node: Address): Micros {
     return Math.ceil(this.cardFree.get(node) ?? 0);
   }
 
-  /** To the node itself: no network. */
+  /** Sends a message from a node to itself, bypassing the network. */
   local(node: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
     return { id: this.nextId++, from: node, to: node, message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy };
   }
 
-  /** A copy made by hand: it travels anew from now on. */
+  /** Duplicates a message at the user's request. The copy starts traveling at `now`. */
   copy(config: Config, original: Flight<P>, now: Micros): Flight<P> {
     const { from, to, message, sentBy } = original;
     const flight = this.launch({ ...config, lossPpm: 0 }, from, to, message, now, sentBy);
@@ -130,7 +130,7 @@ export class Network<P extends AnyProtocol> {
     return { id: this.nextId++, from, to, message, sentAt: now, endsAt, arrivesAt, fate, sentBy, ...(waits ? { waits } : {}) };
   }
 
-  // A node's card sends one message after another, whoever they are for.
+  // A node's network card sends messages one at a time, regardless of destination.
   private throughCard({ cardKibPerSecond }: Config, from: Address, message: P['message'], now: Micros): Micros {
     return cardKibPerSecond === 0 || isClient(from)
       ? now

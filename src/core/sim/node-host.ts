@@ -1,4 +1,4 @@
-// A node's host: hands the pure node its inputs and carries out what it wants (messages, writes, timers), as processor, disk and clock allow.
+// Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
 import { between, chance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { RANK, type Scheduled as ScheduledOf } from './agenda.ts';
@@ -14,14 +14,14 @@ type SimNode = NodeOf<AnyProtocol>;
 type Scheduled = ScheduledOf<AnyProtocol>;
 type TimerName = AnyProtocol['timer'];
 
-/** When the node does what it is told now: at once, or when it has read its log. */
+/** Earliest time at which the node can act: now, or when it finishes replaying its log. */
 const actsAt = (n: SimNode, now: Micros): Micros => Math.max(now, n.readyAt);
 
-/** Hands a node one input and carries out what it wants; its processor is busy with it for a while. */
+/** Passes one input to a node, executes the resulting effects and accounts for the CPU time. */
 export function drive(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
   if (input.kind === 'message') n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.receiveMicros;
   for (const effect of world.rules.step(n.node, input, localTime(n.clock, actsAt(n, world.now)))) {
-    if (n.status === 'damaged' && n.disk.full) break; // it has stopped half-way: its disk is full
+    if (n.status === 'damaged' && n.disk.full) break; // A full disk stopped the node partway through its effects.
     carryOutEffect(world, n, effect);
   }
   maybeSync(world, n);
@@ -52,11 +52,11 @@ function carryOutEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): vo
   }
 }
 
-// The disk ------------------------------------------------------------------------------------------------------------------
+// Disk
 
 function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly Outgoing<AnyProtocol>[]): void {
   const { disk } = n;
-  // The unsafe policies let promises and votes go; that a checkpoint is saved is nothing that a client waits for.
+  // Unsafe sync policies send promises and votes before the sync. A checkpoint notification always waits, since it delays no client.
   const early = answersEarly(world.config) && !sends.some((o) => world.rules.isOwnCheckpoint(o.message));
   if (disk.durable === disk.rows.length || early) {
     for (const outgoing of sends) sendFrom(world, n, outgoing);
@@ -66,13 +66,13 @@ function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly Outgoing<AnyPro
   world.recorder.held += sends.length;
 }
 
-// Sending costs the processor's time, and the message leaves when it is done.
+// Sending costs CPU time. The message leaves when the CPU is done.
 function sendFrom(world: AnyWorld, n: SimNode, { to, message }: Outgoing<AnyProtocol>): void {
   if (to !== n.id) n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.sendMicros;
   world.send(n.id, to, message, Math.max(n.busyUntil, world.now));
 }
 
-// The write failed: nothing that depends on it may happen, and the node's memory is ahead of its disk. It stops.
+// Stops a node after a failed write. Its memory is ahead of its disk, so no dependent effect may run.
 function stopFull(world: AnyWorld, n: SimNode): void {
   n.status = 'damaged';
   n.node = { ...n.node, damage: 'its disk is full: what it would promise cannot be written' };
@@ -102,14 +102,14 @@ function startSync(world: AnyWorld, n: SimNode): void {
   world.note({ kind: 'sync-begins', node: n.id, upTo: sync.upTo, dueAt: sync.dueAt });
 }
 
-/** A group's time is over. */
+/** Starts a sync when the group commit interval expires. */
 export function onGroup(world: AnyWorld, n: SimNode, s: Scheduled): void {
   if (defer(world, n, s)) return;
   n.disk.groupDueAt = null;
   if (n.disk.sync === null && n.disk.durable < n.disk.rows.length) startSync(world, n);
 }
 
-/** A sync is complete: what waited for it leaves. */
+/** Completes a sync and sends the messages that were waiting for it. */
 export function onSync(world: AnyWorld, n: SimNode, s: Scheduled): Extract<Happening, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
   if (defer(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
@@ -119,21 +119,21 @@ export function onSync(world: AnyWorld, n: SimNode, s: Scheduled): Extract<Happe
   return { kind: 'sync', node: n.id, upTo, rows, began };
 }
 
-/** The sync under way, or the next one, takes this much longer. */
+/** Delays the sync in progress, or the next sync, by `micros`. */
 export function stall(world: AnyWorld, n: SimNode, micros: Micros): void {
   const { sync } = n.disk;
   if (sync === null) {
     n.disk.stall += micros;
     return;
   }
-  const dueAt = Math.max(world.now, sync.dueAt) + micros; // a paused node's may be overdue
+  const dueAt = Math.max(world.now, sync.dueAt) + micros; // A paused node's sync may be overdue.
   n.disk.sync = { ...sync, dueAt };
   n.syncTag = world.agenda.schedule(dueAt, RANK.sync, sync.cause, { kind: 'sync', node: n.id });
 }
 
-// Timers --------------------------------------------------------------------------------------------------------------------
+// Timers
 
-// A timer that is set later than its entry in the queue keeps that entry, which puts itself off when it comes up (Agenda.settle).
+// Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `Agenda.settle`).
 function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros): void {
   forgetFired(n, timer);
   const { events: cause } = world;
@@ -150,7 +150,7 @@ function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros):
   n.timers.set(timer, { setAt: now, dueAt, cause, tag, queuedAt: dueAt });
 }
 
-// A timer that fired and waits for the processor is set anew or cancelled.
+// Drops a fired timer that is still waiting for the CPU, because it was reset or canceled.
 function forgetFired(n: SimNode, timer: TimerName): void {
   if (n.inbox.length > 0) n.inbox = n.inbox.filter((s) => s.what.kind !== 'timer' || s.what.timer !== timer);
 }
@@ -161,15 +161,15 @@ export function onTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Schedu
   if (!waitsTurn(world, n, s)) drive(world, n, { kind: 'timer', timer });
 }
 
-// The processor -------------------------------------------------------------------------------------------------------------
+// CPU
 
-/** A message has come: handled now, or when its turn comes. */
+/** Handles an arriving message, or queues it if the node is busy or paused. */
 export function onArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
   if (s.what.kind !== 'deliver' || defer(world, n, s) || waitsTurn(world, n, s)) return;
   drive(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
 }
 
-// A node handles one thing at a time: what comes while its processor is busy waits in order.
+// Queues the event in FIFO order if the node's CPU is busy. Returns true if it was queued.
 function waitsTurn(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
   if (n.busyUntil <= world.now && n.inbox.length === 0) return false;
   n.inbox.push(s);
@@ -182,7 +182,7 @@ function scheduleWake(world: AnyWorld, n: SimNode): void {
   n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), RANK.other, world.events, { kind: 'wake', node: n.id });
 }
 
-/** The first of what waits is handled, as the event that it was. */
+/** Handles the first event in the node's inbox and returns it. */
 export function onWake(world: AnyWorld, n: SimNode): Happening<AnyProtocol> {
   const s = n.inbox.shift()!;
   const { what } = s;
@@ -191,10 +191,10 @@ export function onWake(world: AnyWorld, n: SimNode): Happening<AnyProtocol> {
     else if (what.kind === 'timer') drive(world, n, { kind: 'timer', timer: what.timer });
   }
   if (n.inbox.length > 0) scheduleWake(world, n);
-  return what as Happening<AnyProtocol>; // only messages and timers wait
+  return what as Happening<AnyProtocol>; // The inbox holds only messages and timers.
 }
 
-// A paused node handles nothing; what comes waits until it is resumed.
+// Defers the event until resume if the node is paused. Returns true if it was deferred.
 function defer(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
   if (n.status !== 'paused') return false;
   n.deferred.push(s);
@@ -202,7 +202,7 @@ function defer(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
   return true;
 }
 
-/** Puts back what a paused node had set aside. */
+/** Reschedules the events that were deferred while the node was paused. */
 export function release(world: AnyWorld, n: SimNode, deferred: readonly Scheduled[]): void {
   for (const d of deferred) {
     const sequence = world.agenda.schedule(world.now, d.rank, d.cause, d.what);
@@ -212,7 +212,7 @@ export function release(world: AnyWorld, n: SimNode, deferred: readonly Schedule
   }
 }
 
-// A timer that had fired already, and waited for the processor, has no entry any more.
+// Links a timer to its new queue entry. A timer that had fired and was waiting for the CPU must be recreated.
 function retag(world: AnyWorld, n: SimNode, timer: TimerName, tag: number, cause: EventNumber): void {
   const t = n.timers.get(timer);
   if (t !== undefined) t.tag = tag;

@@ -1,5 +1,5 @@
-// Links that fail in part, at random and one way: as long as some node can exchange messages with a majority, clients are answered again within eight
-// election time-outs, and the lead settles (E5, E6).
+// Liveness under random one-way link failures: if some node can exchange messages with a majority, clients get replies within eight
+// election timeouts and leadership stabilizes (E5, E6).
 import { expect, it } from 'vitest';
 import { below, chance, makeStream, pick, type Stream } from '../../base/prng.ts';
 import { seedRanges } from '../../base/tier-testing.ts';
@@ -9,7 +9,7 @@ import { makeWorld, type World } from './world.ts';
 
 const T = DEFAULT_CONFIG.electionTimeoutMicros;
 
-/** Cuts links until it has a pattern in which some node reaches a majority both ways. */
+/** Cuts a random set of links such that some node still reaches a majority in both directions. */
 function cutSome(world: World, s: Stream): void {
   const ids = world.nodes.map((n) => n.id);
   const share = pick(s, [200_000, 500_000, 800_000]);

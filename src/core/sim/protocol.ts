@@ -1,5 +1,5 @@
-// What the simulator asks of a protocol: nodes that recover from their records, take one input at a time and say what they want done. Network,
-// disks, clocks, clients and faults know a protocol only by this.
+// The interface between the simulator and a consensus protocol. Nodes recover from disk records, handle one input at a time and return
+// effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { Digest } from '../../base/digest.ts';
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { NodeInput as PaxosInput } from '../../protocols/paxos/algorithm/effects.ts';
@@ -9,10 +9,10 @@ import type { ProtocolName } from './config.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { Raft } from '../../protocols/raft/simulation/raft.ts';
 
-/** The protocols that a world can run, each by the types of its node, messages, notes, records and timers. */
+/** The supported protocols, each described by its node, message, note, record and timer types. */
 export type AnyProtocol = MultiPaxos | Raft;
 
-/** What every node is told; a protocol reads what it knows of it. */
+/** Settings passed to every node. Each protocol reads only the fields it knows. */
 export type NodeSettings = Settings & RaftSettings;
 
 export interface Outgoing<P extends AnyProtocol> {
@@ -20,13 +20,16 @@ export interface Outgoing<P extends AnyProtocol> {
   readonly message: P['message'];
 }
 
-/** What a node is told. Start, campaign and what an operator asks for are the same in every protocol. */
+/** An input to a node. Start, campaign and operator inputs are the same in every protocol. */
 export type NodeInput<P extends AnyProtocol> =
   | Exclude<PaxosInput, { readonly kind: 'message' | 'timer' }>
   | { readonly kind: 'message'; readonly from: Address; readonly message: P['message'] }
   | { readonly kind: 'timer'; readonly timer: P['timer'] };
 
-/** What a node wants done; its notes say what took effect in its memory. See `protocols/paxos/algorithm/effects.ts` for what each promises. */
+/**
+ * An action that a node asks its host to perform, or a note reporting an in-memory change. See `protocols/paxos/algorithm/effects.ts` for
+ * the guarantees.
+ */
 export type Effect<P extends AnyProtocol> =
   | ({ readonly kind: 'send' } & Outgoing<P>)
   | { readonly kind: 'write'; readonly record: P['record'] | null; readonly then: readonly Outgoing<P>[]; readonly lazy?: boolean }
@@ -35,28 +38,28 @@ export type Effect<P extends AnyProtocol> =
   | { readonly kind: 'busy'; readonly micros: Micros }
   | P['note'];
 
-/** The rules of one protocol, as a world uses them. Without state: worlds share it. */
+/** A protocol implementation. Stateless, so worlds can share it. */
 export interface Protocol<P extends AnyProtocol> {
   readonly name: ProtocolName;
-  /** A node with an empty memory, as its records leave it. `damage`: why its disk cannot be trusted, or null. */
+  /** Rebuilds a node from its disk records. `damage` is the reason the disk cannot be trusted, or null. */
   recover(id: NodeId, settings: NodeSettings, records: Iterable<P['record']>, damage: string | null): P['node'];
-  /** Handles one input at the node's own time; the effects are carried out in order. */
+  /** Handles one input at the node's local time. The returned effects must be executed in order. */
   step(node: P['node'], input: NodeInput<P>, now: Micros): readonly Effect<P>[];
   clone(node: P['node']): P['node'];
-  /** The number of its reign, if the node leads by its own account: of two, the higher came later. 0: it does not lead. */
+  /** Returns the ballot round or term if the node believes it is the leader, otherwise 0. Higher values are more recent. */
   reign(node: P['node']): number;
-  /** The members by the newest configuration that the node knows, and the slot that holds it. */
+  /** Returns the members of the newest configuration that the node knows, and the slot of that configuration. */
   membersBy(node: P['node']): { readonly members: readonly NodeId[]; readonly slot: Slot };
-  /** Mixes in what of a node belongs into a run's digest (T7). */
+  /** Hashes the node's state into the run digest (T7). */
   mixNode(digest: Digest, node: P['node']): void;
   messageBytes(message: P['message']): number;
   recordBytes(record: P['record']): number;
-  /** Whether it tells the node that its own checkpoint is synced: not even the unsafe sync policies let it go earlier. */
+  /** True if the message tells a node that its own checkpoint is synced. Even unsafe sync policies hold it until the sync. */
   isOwnCheckpoint(message: P['message']): boolean;
-  /** D6: the last slot that a checkpoint in this record covers; 0: it holds none. */
+  /** Returns the last slot covered by the checkpoint in this record, or 0 if it is not a checkpoint (D6). */
   checkpointIn(record: P['record']): Slot;
-  /** D6: whether a checkpoint of `index` that was written after this record makes it superfluous. */
+  /** True if a later checkpoint at `index` makes this record redundant (D6). */
   isCovered(record: P['record'], index: Slot): boolean;
-  /** The sessions of clients that the record knows. */
+  /** Returns the client sessions that the record mentions. */
   sessionsIn(record: P['record']): readonly SessionId[];
 }

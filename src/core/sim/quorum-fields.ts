@@ -1,4 +1,4 @@
-// The fields that say who leads and whose votes count: a part of the table in `fields.ts`.
+// Leader and quorum settings. Part of the settings table in `fields.ts`.
 import { count, type FieldSpec } from './field-spec.ts';
 
 export const QUORUM_FIELDS = {

@@ -1,9 +1,9 @@
-// Quorum sizes and witnesses as a configuration sets them, for all that counts votes from outside the protocol.
+// Derives quorum sizes and witnesses from a `Config`, for code that counts votes outside the protocol.
 import type { NodeId } from '../../base/units.ts';
 import { isWitness, quorumSize, type Phase, type QuorumSettings } from '../../protocols/paxos/algorithm/quorums.ts';
 import type { Config } from './config.ts';
 
-/** Only Multi-Paxos reads these settings. */
+/** Extracts the quorum settings. Protocols other than Multi-Paxos get majorities and no witnesses. */
 export const quorumSettings = ({ protocol, nodes, quorum1, quorum2, witnesses }: Config): QuorumSettings =>
   protocol === 'multi-paxos' ? { nodes, quorum1, quorum2, witnesses } : { nodes, quorum1: 0, quorum2: 0, witnesses: 0 };
 
@@ -11,11 +11,11 @@ export const quorumIn = (c: Config, phase: Phase, members: number = c.nodes): nu
 
 export const isWitnessIn = (c: Config, id: NodeId): boolean => isWitness(quorumSettings(c), id);
 
-/** Whether some quorum is not a majority. */
+/** True if either quorum size differs from a majority. */
 export const hasFlexibleQuorums = (c: Config): boolean =>
   [quorumIn(c, 'phase1'), quorumIn(c, 'phase2')].some((size) => size !== (c.nodes >> 1) + 1);
 
-/** F1: why the sizes are unsafe; null: every Phase 1 quorum meets every Phase 2 quorum. */
+/** Explains why the quorum sizes are unsafe, or returns null if all Phase 1 and Phase 2 quorums intersect (F1). */
 export function unsafeQuorums(c: Config): string | null {
   const [first, second] = [quorumIn(c, 'phase1'), quorumIn(c, 'phase2')];
   if (first + second > c.nodes) return null;

@@ -1,5 +1,5 @@
-// How the nodes of a protocol are read from outside. Counters, conditions, marks and pictures ask these questions of every protocol. The questions
-// use the words of Multi-Paxos: a term of Raft is a ballot without an owner, an entry in a log is a vote, and committed is chosen.
+// Protocol-independent, read-only view of a node, used by counters, conditions, markers and diagrams. It uses Multi-Paxos terms: a Raft
+// term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
@@ -13,35 +13,35 @@ import { RAFT_READER } from '../../protocols/raft/simulation/read-raft.ts';
 
 export type Membership = 'member' | 'learner' | 'removed';
 
-/** An event whose notes are those that Multi-Paxos has for the same things. */
+/** An event record with its notes translated to their Multi-Paxos equivalents. */
 export type CommonRecord = Omit<AnyRecord, 'notes'> & { readonly notes: readonly Note[] };
 
 export interface Reader<P extends AnyProtocol> {
-  /** The ballot in which it leads or is a candidate; otherwise the one that it has promised. */
+  /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */
   ballot(node: P['node']): Ballot;
-  /** It refuses every leader below this ballot. */
+  /** The promised ballot. The node rejects leaders with a lower ballot. */
   promised(node: P['node']): Ballot;
-  /** What it holds in the slot, chosen or not. */
+  /** The node's vote in the slot, whether or not it is chosen. */
   vote(node: P['node'], slot: Slot): Vote | undefined;
-  /** What it knows to be chosen there. */
+  /** The entry that the node knows to be chosen in the slot. */
   chosen(node: P['node'], slot: Slot): Entry | undefined;
-  /** The vote that a record puts on the disk, if it is one. */
+  /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
-  /** Slots that it has proposed in as leader and does not know to be chosen. */
+  /** Number of slots that the leader has proposed but does not yet know to be chosen. */
   open(node: P['node']): number;
-  /** Requests that wait for a slot. */
+  /** Number of requests waiting for a slot. */
   queued(node: P['node']): number;
-  /** Whose votes count for its next slot, by its own account. */
+  /** The voting members for the next slot, according to this node. */
   members(node: P['node']): readonly NodeId[];
   membership(node: P['node']): Membership;
-  /** Its newest checkpoint that is synced. */
+  /** The node's newest synced checkpoint. */
   checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number } | null;
-  /** Until when, on its own clock, it may answer reads alone. */
+  /** Local time until which the node may answer reads without contacting other nodes. */
   leaseUntil(node: P['node'], now: Micros): Micros;
   common(record: EventRecord<P>): CommonRecord;
 }
 
 const READERS: Readonly<Record<ProtocolName, Reader<AnyProtocol>>> = { 'multi-paxos': PAXOS_READER, raft: RAFT_READER };
 
-/** Of a world, or of a run's header. A header of engine 3 names no protocol. */
+/** Returns the reader for a world or a run header. Engine 3 headers have no protocol and use Multi-Paxos. */
 export const readerOf = ({ config }: { readonly config: Config }): Reader<AnyProtocol> => READERS[config.protocol] ?? PAXOS_READER;

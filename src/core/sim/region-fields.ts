@@ -1,4 +1,4 @@
-// The settings that put nodes and clients into regions, and the form of their texts. What follows from them is in `regions.ts`.
+// Settings that place nodes and clients in regions, and their text syntax. `regions.ts` derives link delays from them.
 import { ms, type Micros } from '../../base/units.ts';
 import { CLOUD_REGIONS, isCloudRegion } from './cloud-regions.ts';
 import type { FieldSpec } from './field-spec.ts';
@@ -6,7 +6,7 @@ import type { FieldSpec } from './field-spec.ts';
 export const ROUND_TRIP_MILLIS = { min: 0.02, max: 10_000 } as const;
 const MAX_LISTED = 32;
 
-// A region of one's own has a prefix, so that a misspelt cloud region is refused.
+// Custom regions need the `site-` prefix, so that a misspelled cloud region is rejected.
 const isRegion = (name: string): boolean => isCloudRegion(name) || /^site-[a-z0-9]{1,9}$/.test(name);
 const isRegionList = (text: string): boolean => text.split(',').every((name, i) => i < MAX_LISTED && isRegion(name));
 const REGION_LIST = `up to ${MAX_LISTED} regions with commas between them: ${CLOUD_REGIONS.join(', ')}, or your own, as site-a`;
@@ -17,7 +17,7 @@ export interface RoundTrip {
   readonly micros: Micros;
 }
 
-/** Reads `site-a:site-b:30ms`; null where it does not fit. */
+/** Parses `site-a:site-b:30ms`. Returns null for invalid input. */
 export function readRoundTrip(text: string): RoundTrip | null {
   const [, a = '', b = '', number] = /^([^:]+):([^:]+):(\d+(?:\.\d+)?)ms$/.exec(text) ?? [];
   const millis = Number(number);

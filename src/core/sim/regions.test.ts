@@ -1,4 +1,3 @@
-// Regions: which texts are taken, who is where, and how long messages then travel.
 import { expect, it } from 'vitest';
 import { ms, nameOf, YOU } from '../../base/units.ts';
 import { checkConfig, DEFAULT_CONFIG, type Config } from './config.ts';
@@ -22,13 +21,13 @@ it('a message takes half of the round trip between its regions, also after a nod
   expect(delaysUntil(ms(2_000))).toMatchObject({ 'n1 n2': 500, 'n1 n3': 54_500 });
 });
 
-it('lists repeat, and you are with the first client', () => {
+it("repeats short region lists and places the user's client with the first client", () => {
   const config = { ...THREE, clientRegions: 'site-a,japan-east' };
   const labels = [4, YOU, YOU + 1, YOU + 2, YOU + 3].map((address) => regionLabel(regionOf(config, address)));
   expect(labels).toEqual(['West US', 'Site A', 'Site A', 'Japan East', 'Site A']);
 });
 
-it('own round trips replace measured ones, and a pair without any has the one delay', () => {
+it('custom round trips override measured ones, and an unknown pair uses the default delay', () => {
   const config = { ...THREE, regions: 'west-us,east-us,site-a', roundTrips: 'east-us:west-us:10ms,site-a:west-us:300.5ms' };
   expect([linkDelay(config, 1, 2), linkDelay(config, 1, 3), linkDelay(config, 2, 3)]).toEqual([5_000, 150_250, 500]);
   expect(longestDelay(config)).toBe(150_250);
@@ -45,11 +44,11 @@ it.each([
   { roundTrips: 'site-a:site-a:5ms' },
   { roundTrips: 'site-a:site-b:5' },
   { roundTrips: Array(500).fill('site-a:site-b:5ms').join() },
-])('refuses bad text %#', (config) => {
+])('rejects invalid region settings %#', (config) => {
   expect(checkConfig(config)).toMatchObject({ ok: false, error: expect.stringContaining('expected') as string });
 });
 
-it('time-outs are made longer only where they are too short, and stay in range', () => {
+it('raises timeouts only if they are too short, and keeps them in range', () => {
   expect(longerTimeouts(DEFAULT_CONFIG)).toEqual({});
   const far = { ...THREE, roundTrips: 'west-us:east-us:10000ms' };
   const fitted = { ...far, ...longerTimeouts(far) };
@@ -57,6 +56,6 @@ it('time-outs are made longer only where they are too short, and stay in range',
   expect(longerTimeouts(fitted)).toEqual({});
 });
 
-it('the model says nothing under regions', () => {
+it('the performance model makes no prediction when regions are set', () => {
   expect(foresee(THREE)).toEqual({ phase1: null, phase2: null, perSecond: null, latencyMicros: null });
 });

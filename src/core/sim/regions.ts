@@ -1,25 +1,25 @@
-// Delays per link. Between two regions a message takes half of their round trip. Within a region, and where no round trip is known, it takes the
-// world's one delay.
+// Per-link delays. A message between two regions takes half of their round-trip time. Within a region, or if the round trip is unknown, it
+// takes `delayMicros`.
 import { isClient, YOU, type Address, type Micros } from '../../base/units.ts';
 import { cloudRoundTrip } from './cloud-regions.ts';
 import type { Config } from './config.ts';
 import { readRoundTrip, REGION_FIELDS, type RoundTrip } from './region-fields.ts';
 
-/** A run of an earlier engine has no settings for regions. */
+/** The settings that determine link delays. Region settings are optional because legacy engines lack them. */
 export type Geography = Pick<Config, 'delayMicros'> & Partial<Pick<Config, keyof typeof REGION_FIELDS>>;
 
 const NONE = REGION_FIELDS.regions.initial;
 
 export const hasRegions = ({ regions = NONE }: Geography): boolean => regions !== NONE;
 
-/** The texts of the settings, read. */
+/** The parsed region settings. */
 export interface Placement {
   readonly nodes: readonly string[];
   readonly clients: readonly string[];
   readonly roundTrips: readonly RoundTrip[];
 }
 
-// Configurations never change, so each is read once.
+// Configurations are immutable, so parsing is memoized.
 const placements = new WeakMap<Geography, Placement>();
 
 export function placementOf(config: Geography): Placement {
@@ -33,13 +33,13 @@ export function placementOf(config: Geography): Placement {
   return placement;
 }
 
-/** Requires regions. */
+/** Returns the region of a node or client. Requires `hasRegions(config)`. */
 export function regionOf(config: Geography, address: Address): string {
   const { nodes, clients } = placementOf(config);
   return isClient(address) ? clients[Math.max(0, address - YOU - 1) % clients.length]! : nodes[(address - 1) % nodes.length]!;
 }
 
-/** Every region that is named for a node or a client, once. */
+/** Returns the distinct regions assigned to nodes or clients. */
 export function regionsOf(config: Geography): readonly string[] {
   const { nodes, clients } = placementOf(config);
   return [...new Set([...nodes, ...clients])];
@@ -51,15 +51,15 @@ export const isBetween = (trip: RoundTrip, a: string, b: string): boolean =>
 export const roundTripBetween = (config: Geography, a: string, b: string): Micros =>
   placementOf(config).roundTrips.find((trip) => isBetween(trip, a, b))?.micros ?? cloudRoundTrip(a, b) ?? 2 * config.delayMicros;
 
-/** One way, without jitter. */
+/** Returns the one-way delay of a link, without jitter. */
 export const linkDelay = (config: Geography, from: Address, to: Address): Micros =>
   hasRegions(config) ? roundTripBetween(config, regionOf(config, from), regionOf(config, to)) >> 1 : config.delayMicros;
 
-/** The delay of the slowest link: what time-outs and time scales go by. */
+/** Returns the delay of the slowest link. Timeouts and time scales are derived from it. */
 export function longestDelay(config: Geography): Micros {
   const regions = regionsOf(config);
   return Math.max(config.delayMicros, ...regions.flatMap((a) => regions.map((b) => roundTripBetween(config, a, b) >> 1)));
 }
 
-/** `West US` for `west-us`. */
+/** Formats a region name for display: `west-us` becomes `West US`. */
 export const regionLabel = (region: string): string => region.replace(/\bus\b|\b\w/g, (s) => s.toUpperCase()).replace('-', ' ');

@@ -1,4 +1,3 @@
-// A node in its world: protocol state, disk, timers, and whether it is up.
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import { drawClock, type Clock } from './clock.ts';
 import { initialMembers, type Config } from './config.ts';
@@ -13,36 +12,36 @@ import type { AnyWorld } from './world.ts';
 export interface SimTimer {
   setAt: Micros;
   dueAt: Micros;
-  /** The event that set it. */
+  /** The event that set the timer. */
   cause: EventNumber;
-  /** The queue's number of its event, which may come up before `dueAt`. */
+  /** Sequence number of the timer's queue entry, which may be due before `dueAt`. */
   tag: number;
   queuedAt: Micros;
 }
 
-/** Mutable, owned by its world; copy with `cloneSimNode`. */
+/** A simulated node: protocol state, disk, timers and status. Mutable and owned by its world; copy with `cloneSimNode`. */
 export interface SimNode<P extends AnyProtocol = MultiPaxos> {
   readonly id: NodeId;
-  /** 'damaged': up, but its disk cannot be trusted (D7, D8) or is full, and it takes no part. */
+  /** A `damaged` node is running but does not participate, because its disk is corrupt (D7, D8) or full. */
   status: 'up' | 'crashed' | 'paused' | 'damaged';
   node: P['node'];
   disk: Disk<P>;
   readonly timers: Map<P['timer'], SimTimer>;
-  /** What came while it was paused. */
+  /** Events that arrived while the node was paused. */
   deferred: Scheduled<P>[];
   syncTag: number;
   groupTag: number;
-  /** Until then it reads its log: it hears nothing, and does nothing. */
+  /** Time at which log replay ends. Until then the node neither receives messages nor acts. */
   readyAt: Micros;
-  /** Its processor is busy until then; what comes meanwhile waits in order. */
+  /** Time until which the CPU is busy. Events that arrive earlier wait in `inbox`. */
   busyUntil: Micros;
   inbox: Scheduled<P>[];
   wakeTag: number;
-  /** Its clock: what it showed at time 0, and by how much its rate is off. */
+  /** The node's local clock: initial offset and drift rate. */
   readonly clock: Clock;
 }
 
-/** A node with a new disk, or with the rows that it is to recover from. */
+/** Creates a node with an empty disk, or with `rows` to recover from. */
 export function makeSimNode<P extends AnyProtocol>(
   rules: Protocol<P>,
   id: NodeId,
@@ -75,7 +74,10 @@ export function cloneSimNode<P extends AnyProtocol>(rules: Protocol<P>, n: SimNo
   return { ...n, node: rules.clone(n.node), disk: cloneDisk(n.disk), timers, deferred: n.deferred.slice(), inbox: n.inbox.slice() };
 }
 
-/** D7: the node comes up with what its disk holds and nothing else. What it reads there is told at once, and takes its time. */
+/**
+ * Starts a node from its disk contents only (D7). Recovery is reported immediately, but the node is not ready until the replay time has
+ * passed.
+ */
 export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false): void {
   const lsns = cutTornTail(n.disk);
   if (lsns.length > 0) world.note({ kind: 'cut-tail', node: n.id, lsns });
@@ -88,7 +90,7 @@ export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false
   drive(world, n, { kind: 'start', isNew });
 }
 
-/** What the configuration tells every node. What membership and leases stand on is as it was when the world began. */
+/** Derives the node settings from the configuration. Membership and lease settings keep their initial values. */
 export function settingsOf({ config, header }: { readonly config: Config; readonly header: RunHeader<AnyProtocol> }): NodeSettings {
   const { nodes, alpha, window, leaseMicros, followerLeaseMicros, driftPpm } = header.config;
   return {

@@ -1,14 +1,13 @@
-// About how many bytes things take, in a message and in a record on disk, and how long so many bytes take where so much passes in a second. The one
-// place for it: network, disks, recovery and the model all ask here.
+// Approximate sizes of messages and disk records, and transfer times. Shared by the network, disks, recovery and the performance model.
 import type { Entry, Operation } from '../../protocols/common/entry.ts';
 import type { Message, Reply, Request } from '../../protocols/paxos/algorithm/messages.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 
-/** Of a message or a record beside its entries: kind, ballot, slot, commit index, checksum. */
+/** Fixed overhead of a message or record: type, ballot, slot, commit index and checksum. */
 export const FRAME_BYTES = 64;
-/** Of a command with short texts, and of any other entry. */
+/** Size of a command with a short key and value, or of any other entry. */
 const ENTRY_BYTES = 64;
-/** Texts up to this length are counted in these already. */
+/** Text up to this length is already included in the fixed sizes. */
 const SHORT_TEXT = 16;
 
 const longText = (length: number): number => Math.max(0, length - SHORT_TEXT);
@@ -21,7 +20,7 @@ export function entryBytes(e: Entry): number {
   return bytes;
 }
 
-/** What clients send and hear, in every protocol. */
+/** Size of a client request or reply. The same for all protocols. */
 export const clientMessageBytes = (m: Request | Reply): number =>
   FRAME_BYTES + (m.type === 'Request' ? textBytes(m.operation) : longText(m.result.value?.length ?? 0));
 
@@ -48,9 +47,9 @@ export function recordBytes(r: DiskRecord): number {
   return r.type === 'vote' || r.type === 'learned' ? FRAME_BYTES + entryBytes(r.entry) : FRAME_BYTES;
 }
 
-/** An Accept of so many commands with short texts, and the record of a vote for it; of none: a message without an entry. */
+/** Size of an Accept or vote record that carries `commands` short commands. With 0, the size of a message without an entry. */
 export const voteBytes = (commands: number): number => FRAME_BYTES + commands * ENTRY_BYTES;
 
-/** In µs, not rounded: many small things take their time together. `kibPerSecond` 0: no limit. */
+/** Time to transfer `bytes`, in microseconds. Not rounded, so that small transfers add up. A rate of 0 means unlimited. */
 export const timeOfBytes = (bytes: number, kibPerSecond: number): number =>
   kibPerSecond === 0 ? 0 : (bytes * 1_000_000) / (kibPerSecond * 1024);

@@ -1,4 +1,4 @@
-// What takes time by its size: a restart by the log that it reads, a sync by its bytes, a message at its sender's card.
+// Size-dependent delays: log replay on restart, disk syncs, and the sender's network card.
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type Config } from './config.ts';
@@ -27,7 +27,7 @@ const follower = (w: World): NodeId => w.nodes.find((n) => n.node.role !== 'lead
 const act = (w: World, input: Input): EventRecord => w.apply(input, w.now);
 
 describe('a restart', () => {
-  it('takes time by the records and bytes on the disk: with checkpoints there are few', () => {
+  it('takes time proportional to the disk contents, so checkpoints speed it up', () => {
     const spans = [0, 20].map((checkpointEvery) => {
       const w = world({ checkpointEvery, replayMicros: 100, diskKibPerSecond: 1_000 });
       until(w, 4_000_000);
@@ -43,7 +43,7 @@ describe('a restart', () => {
     expect(spans[0]).toBeGreaterThan(5 * spans[1]!);
   });
 
-  it('is over before the node hears, says or starts anything; its time-out begins then', () => {
+  it('completes before the node sends or receives anything, and the election timeout starts afterwards', () => {
     const w = world({ replayMicros: 2_000 });
     until(w, 2_000_000);
     const node = follower(w);
@@ -64,7 +64,7 @@ describe('a restart', () => {
     expect(w.node(node).node.appliedIndex).toBeGreaterThan(w.nodes[0]!.node.commitIndex - 20);
   });
 
-  it('of a new node takes none', () => {
+  it('takes no time for a new node', () => {
     const w = world({ replayMicros: 2_000 });
     act(w, { kind: 'add-node' });
     expect(w.node(4).readyAt).toBe(w.now);
@@ -72,7 +72,7 @@ describe('a restart', () => {
 });
 
 describe('a sync', () => {
-  it('takes longer with a checkpoint in it, and votes wait behind that', () => {
+  it('takes longer when it includes a checkpoint, which delays votes', () => {
     const w = world({ checkpointEvery: 20, diskKibPerSecond: 20, serialiseMicrosPerKib: 0, keys: 26 });
     const spans = { vote: 0, checkpoint: 0 };
     until(w, 3_000_000, (r) => {
@@ -84,7 +84,7 @@ describe('a sync', () => {
         spans[kind] = Math.max(spans[kind], n.dueAt - r.at);
       }
     });
-    // A vote of 128 bytes takes 6.25 ms at 20 KiB a second, on top of the sync's own time.
+    // A 128-byte vote takes 6.25 ms at 20 KiB/s, in addition to the base sync latency.
     expect((spans.vote - 1_000) % 6_250).toBe(0);
     expect(spans.checkpoint).toBeGreaterThan(spans.vote + 5_000);
   });
@@ -101,14 +101,14 @@ describe('a network card', () => {
     return answered / 2;
   };
 
-  it('is shared by all links of its node: with more nodes a full one answers less, where links alone do not', () => {
+  it('is shared by all links of a node, so throughput falls with cluster size, unlike with a per-link limit', () => {
     const card = { cardKibPerSecond: 100 };
     const link = { bandwidthKibPerSecond: 100 };
     expect(perSecond({ ...card, nodes: 3 })).toBeGreaterThan(1.5 * perSecond({ ...card, nodes: 7 }));
     expect(perSecond({ ...link, nodes: 7 })).toBeGreaterThan(0.9 * perSecond({ ...link, nodes: 3 }));
   });
 
-  it('sends one message after another, and leaves clients alone', () => {
+  it('sends messages one at a time and does not limit clients', () => {
     const w = world({ cardKibPerSecond: 1, clients: 1 });
     until(w, 500_000, (r) => {
       const mine = r.sent.filter((f) => f.from === r.actor && f.from <= 3 && f.from !== f.to);

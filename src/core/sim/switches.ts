@@ -1,4 +1,4 @@
-// The rules that can be turned off, in every protocol.
+// Rule switches of all protocols. Each switch disables one protocol rule.
 import { SWITCHES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
 import { RAFT_SWITCHES, type RaftSwitch } from '../../protocols/raft/algorithm/settings.ts';
 import type { ProtocolName } from './config.ts';
@@ -14,7 +14,7 @@ export const PROTOCOLS = Object.keys(TABLES) as readonly ProtocolName[];
 
 export const switchesOf = (protocol: ProtocolName): readonly AnySwitch[] => Object.keys(TABLES[protocol]) as AnySwitch[];
 
-/** What is broken, in one sentence. Two protocols may have a switch of the same name. */
+/** Returns a one-sentence description of the bug that a switch introduces. Two protocols may have switches with the same name. */
 export const describeSwitch = (protocol: ProtocolName, name: AnySwitch): string => TABLES[protocol][name] ?? '';
 
 export const ALL_SWITCHES: readonly AnySwitch[] = [...new Set(Object.values(TABLES).flatMap((table) => Object.keys(table) as AnySwitch[]))];

@@ -1,12 +1,12 @@
-// Each protocol in its own words. A text that all protocols share is written once, in the words of Multi-Paxos, and translated here.
+// Protocol terminology. Shared text is written once in Multi-Paxos terms and translated here.
 import type { ProtocolName } from './config.ts';
 
-/** Translates a fixed text; or, as a tag, the fixed parts of a template. What is put into the template, such as a user's value, stays as it is. */
+/** Translates a string, or the literal parts of a tagged template. Interpolated values, such as user data, are not translated. */
 export type Terms = (text: string | TemplateStringsArray, ...values: readonly (string | number)[]) => string;
 
 export const PROTOCOL_TITLES: Readonly<Record<ProtocolName, string>> = { 'multi-paxos': 'Multi-Paxos', raft: 'Raft' };
 
-/** In lower case; a longer phrase stands before its parts. A phrase that maps to itself is right in both. */
+/** Keys are lowercase, and longer phrases must precede their parts. A phrase that maps to itself is protected from translation. */
 const RAFT_WORDS: Readonly<Record<string, string>> = {
   'a prepare, a leader, the first accept': 'an election starts, or is won',
   'what it had promised and voted is': 'its term, its vote and its log are',
@@ -77,5 +77,5 @@ const makeTerms =
 
 const TERMS: Readonly<Record<ProtocolName, Terms>> = { 'multi-paxos': makeTerms((text) => text), raft: makeTerms(translator(RAFT_WORDS)) };
 
-/** `of`: a configuration, or a part of a frame. What names no protocol comes from engine 3, which runs Multi-Paxos only. */
+/** Returns the translator for a configuration or frame part. Data from engine 3 has no protocol and uses Multi-Paxos. */
 export const termsOf = (of?: { readonly protocol?: ProtocolName }): Terms => TERMS[of?.protocol ?? 'multi-paxos'];

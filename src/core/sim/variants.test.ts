@@ -1,4 +1,4 @@
-// The variants of Multi-Paxos in whole clusters, with every check on: ballot leader election, flexible quorums, thrifty leaders, witnesses.
+// Cluster-level tests of the Multi-Paxos variants, with all invariant checks enabled.
 import { describe, expect, it } from 'vitest';
 import { ms, type NodeId } from '../../base/units.ts';
 import type { MessageType } from '../../protocols/paxos/algorithm/messages.ts';
@@ -18,7 +18,7 @@ class Cluster {
     this.checks = new Checks(this.world);
   }
 
-  /** Throws where a check fails. */
+  /** Applies the inputs and runs for `millis`. Throws on an invariant violation. */
   run(millis: number, ...inputs: Input[]): EventRecord[] {
     const records = inputs.map((input) => this.checked(this.world.apply(input, this.world.now)));
     const end = this.world.now + ms(millis);
@@ -59,7 +59,7 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
   }
 
   function expectRecovery(cluster: Cluster, faults: Input[], leader: NodeId): void {
-    expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // four rounds, and Phase 1
+    expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // Four election rounds plus Phase 1.
     const later = cluster.run(3_000);
     expect(elected(later)).toEqual([]);
     expect(answers(later)).toBeGreaterThan(50);
@@ -67,7 +67,7 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
 
   it('[E7] quorum loss: the only node that reaches a quorum takes over', () => expectRecovery(settled(5), apart(2, 3, 4, 5), 1));
 
-  it('[E8] constrained election: it takes over though its log is behind', () => {
+  it('[E8] constrained election: the connected node takes over although its log is behind', () => {
     const cluster = settled(5);
     cluster.run(140, ...cut(5, 1));
     expect(cluster.world.node(1).node.log.last()).toBeLessThan(cluster.world.node(2).node.log.last());
@@ -76,18 +76,21 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
 
   it('[E8] chained: the leader changes once', () => expectRecovery(settled(3), cut(1, 3), 1));
 
-  it('[E9] a leader that restarts before anybody misses it leads again', () => expectRecovery(settled(3), [crash(3), restart(3)], 3));
+  it('[E9] a leader that restarts before its absence is detected leads again', () => expectRecovery(settled(3), [crash(3), restart(3)], 3));
 });
 
 describe('leadership transfer', () => {
-  it.each(['eager', 'lazy', 'ble'] as const)('[H2] waits for no leader lease, and the successor stays (%s)', (election) => {
-    const cluster = new Cluster({ election, leaseMicros: ms(2_000), readMode: 'leader-lease' });
-    const to = (elected(cluster.run(1_000)).at(-1)! % 5) + 1;
-    expect(elected(cluster.run(100, { kind: 'transfer', to }))).toEqual([to]);
-    expect(elected(cluster.run(2_500))).toEqual([]);
-  });
+  it.each(['eager', 'lazy', 'ble'] as const)(
+    '[H2] does not wait for the leader lease, and the successor remains leader (%s)',
+    (election) => {
+      const cluster = new Cluster({ election, leaseMicros: ms(2_000), readMode: 'leader-lease' });
+      const to = (elected(cluster.run(1_000)).at(-1)! % 5) + 1;
+      expect(elected(cluster.run(100, { kind: 'transfer', to }))).toEqual([to]);
+      expect(elected(cluster.run(2_500))).toEqual([]);
+    },
+  );
 
-  it('[H3] the preferred leader gets the lead only when it reaches a quorum', () => {
+  it('[H3] the preferred leader takes over only when it can reach a quorum', () => {
     const cluster = ledByN1({});
     expect(elected(cluster.run(1_500, ...apart(2, 3, 4, 5), { kind: 'set', field: 'preferredLeader', value: 5 }))).toEqual([]);
     expect(elected(cluster.run(500, { kind: 'heal' }))).toEqual([5]);
@@ -96,7 +99,7 @@ describe('leadership transfer', () => {
 
 describe('flexible quorums', () => {
   it.each(['log', 'quorum', 'leader-lease'] as const)(
-    '[F1] [F2] two of five go on, and four are needed to elect (%s reads)',
+    '[F1] [F2] two of five nodes keep committing, and an election needs four (%s reads)',
     (readMode) => {
       const cluster = ledByN1({ quorum1: 4, quorum2: 2, readMode, leaseMicros: ms(150) });
       expect(answers(cluster.run(1_500, crash(3), crash(4), crash(5)))).toBeGreaterThan(40);
@@ -105,7 +108,7 @@ describe('flexible quorums', () => {
     },
   );
 
-  it('[F1] sizes that do not intersect are called unsafe, and a check catches what follows', () => {
+  it('[F1] non-intersecting quorums are reported as unsafe, and a check detects the resulting violation', () => {
     const cluster = ledByN1({ quorum2: 2 });
     expect(unsafeQuorums(cluster.world.config)).toContain('3 (Phase 1) and 2 (Phase 2) among 5');
     expect(unsafeQuorums({ ...cluster.world.config, quorum1: 4 })).toBeNull();
@@ -119,7 +122,7 @@ describe('flexible quorums', () => {
     expect(() => cluster.run(500, { kind: 'command', operation: { op: 'put', key: 'x', value: '1' }, to: 3 })).toThrow(/^I5/);
   });
 
-  it('[F3] another number of members uses majorities, and so does Raft', () => {
+  it('[F3] a resized cluster uses majorities, and so does Raft', () => {
     const cluster = ledByN1({ nodes: 3, quorum1: 3, quorum2: 1 });
     cluster.run(1_000, { kind: 'add-node' }, { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'stop-the-world' });
     expect(answers(cluster.run(300, crash(2)))).toBeGreaterThan(5);
@@ -129,7 +132,7 @@ describe('flexible quorums', () => {
   });
 });
 
-it('[F4] a thrifty leader asks the fastest quorum, and others when one of them is down', () => {
+it('[F4] a thrifty leader sends to the fastest quorum, and to other nodes when a member of it is down', () => {
   const cluster = ledByN1({ thrifty: true, nodeSyncMicros: [null, ms(20), ms(10), null, null] });
   const asked = (): NodeId[] => {
     const accepts = sent(cluster.run(1_000), 'Accept').filter((f) => 'slot' in f.message && f.message.slot % 32 !== 0);
@@ -156,16 +159,19 @@ describe('a witness', () => {
     expect(cluster.world.node(3).node.machine.contents()).toEqual([]);
   });
 
-  it.each(['own', 'coordinated'] as const)('[W2] keeps its log for a replica that is down, and cuts it later (%s)', (checkpointPolicy) => {
-    const cluster = ledByN1({ ...WITNESS, checkpointPolicy });
-    cluster.run(1_500, crash(2));
-    const chosen = cluster.world.node(1).node.commitIndex;
-    expect(answers(cluster.run(2_000, crash(1), restart(2)))).toBeGreaterThan(20);
-    cluster.run(1_500, restart(1));
-    expect(cluster.world.node(3).node.log.floor).toBeGreaterThan(chosen);
-  });
+  it.each(['own', 'coordinated'] as const)(
+    '[W2] retains its log while a replica is down, and truncates it later (%s)',
+    (checkpointPolicy) => {
+      const cluster = ledByN1({ ...WITNESS, checkpointPolicy });
+      cluster.run(1_500, crash(2));
+      const chosen = cluster.world.node(1).node.commitIndex;
+      expect(answers(cluster.run(2_000, crash(1), restart(2)))).toBeGreaterThan(20);
+      cluster.run(1_500, restart(1));
+      expect(cluster.world.node(3).node.log.floor).toBeGreaterThan(chosen);
+    },
+  );
 
-  it('[W3] never gives its checkpoint to a replica: the cluster waits for the state', () => {
+  it('[W3] never sends its checkpoint to a replica, so the cluster waits for a node with the state', () => {
     const cluster = ledByN1({ ...WITNESS, nodes: 5, witnesses: 3 });
     cluster.run(1_500, crash(2), crash(5));
     cluster.run(500, restart(5));

@@ -1,4 +1,3 @@
-// The world: the same seed gives the same run, a clone goes on alone, inputs take effect where they should and are refused where they cannot.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isClient, YOU } from '../../base/units.ts';
@@ -14,7 +13,7 @@ function run(w: World, events: number): EventRecord[] {
   return Array.from({ length: events }, () => w.step()!);
 }
 
-/** Steps until the predicate holds; fails when it does not come. */
+/** Steps until the predicate holds. Throws after `bound` events. */
 function until(w: World, holds: (r: EventRecord) => boolean, bound = 5000): EventRecord {
   for (let i = 0; i < bound; i++) {
     const r = w.step()!;
@@ -31,7 +30,7 @@ const untilLeader = (w: World): number => {
 };
 
 describe('determinism', () => {
-  it('the same seed gives the same digest, another seed another', () => {
+  it('the same seed gives the same digest, and a different seed a different digest', () => {
     const digest = (seed: number): number => {
       const w = world({ seed, lossPpm: 50_000, duplicatePpm: 50_000 });
       run(w, 3000);
@@ -41,7 +40,7 @@ describe('determinism', () => {
     expect(digest(1)).not.toBe(digest(2));
   });
 
-  it('a clone goes on as the original does, and neither disturbs the other', () => {
+  it('a clone continues like the original, and the two are independent', () => {
     fc.assert(
       fc.property(fc.nat(1000), fc.nat(1500), (seed, at) => {
         const straight = world({ seed, lossPpm: 30_000 });
@@ -58,7 +57,7 @@ describe('determinism', () => {
     );
   });
 
-  it('looking at the queue changes nothing', () => {
+  it('inspecting the event queue does not change the run', () => {
     const a = world();
     const b = world();
     for (let i = 0; i < 2000; i++) {
@@ -84,7 +83,7 @@ describe('determinism', () => {
 });
 
 describe('commands', () => {
-  it('are chosen and applied on every node, with one digest', () => {
+  it('are chosen and applied on every node, with equal state digests', () => {
     const w = world({ clients: 3 });
     run(w, 4000);
     act(w, { kind: 'set', field: 'clients', value: 0 });
@@ -96,7 +95,7 @@ describe('commands', () => {
     expect(new Set(w.nodes.map((n) => n.node.machine.digest())).size).toBe(1);
   });
 
-  it('a person’s commands each have a session, and several may be outstanding', () => {
+  it('each user command gets its own session, and several may be outstanding', () => {
     const w = world({ clients: 0 });
     untilLeader(w);
     for (const value of ['1', '2', '3']) act(w, { kind: 'command', operation: { op: 'put', key: 'x', value } });
@@ -106,7 +105,7 @@ describe('commands', () => {
 });
 
 describe('clients', () => {
-  it('one whose leader is cut off from its quorum comes to the other side in the end, whoever redirects it back', () => {
+  it('a client whose leader is in a minority eventually reaches the majority despite redirects', () => {
     const w = world({ clients: 1, clientTimeoutMicros: 100_000, checkQuorum: false });
     const old = untilLeader(w);
     until(w, () => w.sessions[0]!.acknowledged === 2);
@@ -152,13 +151,13 @@ describe('disks', () => {
     expect(Math.max(...rows)).toBeGreaterThan(3);
   });
 
-  it('group commit waits for a number of records or a time', () => {
+  it('group commit waits for a record count or a timeout', () => {
     const w = world({ groupSize: 64, groupMicros: 5_000, clients: 4, thinkMicros: 0 });
     const begins = run(w, 3000).filter((r) => r.happening.kind === 'group');
     expect(begins.length).toBeGreaterThan(10);
   });
 
-  it('a lost or damaged disk takes no part', () => {
+  it('a node with a lost or damaged disk does not participate', () => {
     for (const harm of [
       { kind: 'lose-disk', node: 3 },
       { kind: 'damage', node: 3, lsn: 2 },
@@ -174,7 +173,7 @@ describe('disks', () => {
     }
   });
 
-  it('[S1] a run that begins with disks opens sessions that no entry on them has used', () => {
+  it('[S1] a run that starts from existing disks does not reuse their session IDs', () => {
     const first = world({ nodes: 3 });
     until(first, () => first.sessions.every((s) => s.acknowledged > 5));
     const disks = first.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
@@ -185,7 +184,7 @@ describe('disks', () => {
     expect(second.nodes[0]!.node.appliedIndex).toBeGreaterThan(first.nodes[0]!.node.appliedIndex);
   });
 
-  it('[S1] sessions of different clients never meet, however many runs have gone before', () => {
+  it('[S1] session IDs of different clients never collide, regardless of the number of earlier runs', () => {
     const seen = new Set<number>();
     for (const client of [YOU, YOU + 1, YOU + 2, YOU + 32])
       for (const nth of [0, 1, 63, 999, 1000, 1001, 1999, 2000, 999_999, 1_000_000]) {
@@ -197,7 +196,7 @@ describe('disks', () => {
     expect(printSession(sessionOf(YOU + 1, 1500))).toBe('c1/1501');
     expect(() => sessionOf(1000, 0)).toThrow('a session has a number of its own');
 
-    // The 1,700th session of c1 lies on a disk: the next are the 1,701st, and a client's own, not c2's.
+    // The disk holds c1's 1,700th session, so each client must continue with its own 1,701st session.
     const entry: Entry = {
       type: 'commands',
       commands: [{ session: sessionOf(YOU + 1, 1699), sequence: 1, operation: { op: 'get', key: 'x' } }],
@@ -225,7 +224,7 @@ describe('disks', () => {
 });
 
 describe('network', () => {
-  it('a cut link loses what is sent over it, one way only', () => {
+  it('a cut link drops messages in one direction only', () => {
     const w = world();
     const leader = untilLeader(w);
     const other = (leader % 5) + 1;
@@ -254,7 +253,7 @@ describe('network', () => {
     expect(act(w, { kind: 'drop', flight: a!.id }).worldNotes[0]).toMatchObject({ kind: 'refused' });
   });
 
-  it('a message that is held waits until it is delivered, and then comes before everything else', () => {
+  it('a held message waits until it is delivered, and is then the next event', () => {
     const w = world();
     until(w, () => w.flights().length >= 4);
     const [held, other] = w.flights();
@@ -268,7 +267,7 @@ describe('network', () => {
     expect(happening).toMatchObject({ kind: 'deliver', flight: { id: held!.id, arrivesAt: at } });
   });
 
-  it('where a person delivers, only clients are heard by themselves; switched off, what waits goes in', () => {
+  it('manual delivery holds all messages between nodes, and releases them when turned off', () => {
     const w = world({ byHand: true });
     const heard = run(w, 150).flatMap((r) => (r.happening.kind === 'deliver' ? [r.happening.flight] : []));
     expect(heard.filter((f) => f.from !== f.to && !isClient(f.from) && !isClient(f.to))).toEqual([]);
@@ -279,7 +278,7 @@ describe('network', () => {
     expect(waiting.every((f) => arrived.has(f.id))).toBe(true);
   });
 
-  it('a message that waited at a paused node and is held up by hand is late from then on', () => {
+  it('delaying a message that waited at a paused node counts from the current time', () => {
     const w = world({ clients: 3, thinkMicros: 0 });
     const leader = untilLeader(w);
     act(w, { kind: 'pause', node: leader });
@@ -293,7 +292,7 @@ describe('network', () => {
     expect(act(w, { kind: 'delay', flight: waiting.flight.id, byMicros: 0 }).worldNotes[0]).toMatchObject({ kind: 'refused' });
   });
 
-  it('a node cut off from everybody is cut off from clients that come later, too, until links are mended', () => {
+  it('an isolated node is also cut off from clients that join later, until the network is healed', () => {
     const w = world({ clients: 1 });
     act(w, { kind: 'isolate', node: 2 });
     act(w, { kind: 'set', field: 'clients', value: 3 });
@@ -304,7 +303,7 @@ describe('network', () => {
     expect(w.network.cuts()).toEqual([]);
   });
 
-  it('in order means in order', () => {
+  it('FIFO links deliver messages in send order', () => {
     const w = world({ fifo: true, jitterMicros: 9_000, clients: 6, thinkMicros: 0 });
     const latest = new Map<string, number>();
     for (const r of run(w, 5000)) {
@@ -316,8 +315,8 @@ describe('network', () => {
   });
 });
 
-describe('pauses and refusals', () => {
-  it('a paused node handles nothing; resumed, it handles what had waited', () => {
+describe('pauses and rejected inputs', () => {
+  it('a paused node defers all events and handles them when resumed', () => {
     const w = world();
     const leader = untilLeader(w);
     act(w, { kind: 'pause', node: leader });
@@ -337,7 +336,7 @@ describe('pauses and refusals', () => {
     until(w, (r) => r.happening.kind === 'sync');
   });
 
-  it('an input that cannot take effect says why and changes nothing', () => {
+  it('an invalid input is rejected with a reason and changes nothing', () => {
     const w = world({ nodes: 3 });
     const why = (input: Input): unknown => act(w, input).worldNotes;
     expect(why({ kind: 'crash', node: 7 })).toEqual([{ kind: 'refused', why: 'There is no n7; expected n1, n2, n3.' }]);

@@ -1,6 +1,7 @@
-// The world: nodes, disks, network, clients, and the loop that runs them. `step()` pops the least event in a total order (T3), hands it to a
-// pure node step, and carries out the effects. All chance comes from named streams of one seed (T1), time is whole microseconds (T2), inputs
-// come from outside (T6); so a header and its inputs give the same run everywhere. Knows no pixels, no files, no wall clock.
+// The discrete-event simulator: nodes, disks, network and clients. `step()` pops the earliest event in a total order (T3), passes it to a
+// pure node step and executes the effects. All randomness comes from named streams of one seed (T1), time is integer microseconds (T2), and
+// inputs come from outside (T6). A header and its inputs therefore produce the same run on every machine. It does not use the UI, files or
+// the wall clock.
 import { assert, assertNever, AssertionFailure } from '../../base/assert.ts';
 import { cloneDigest, digestValue, makeDigest, type Digest } from '../../base/digest.ts';
 import { between, cloneStream, makeStream, type Stream } from '../../base/prng.ts';
@@ -33,12 +34,12 @@ import type { AnyProtocol, Protocol } from './protocol.ts';
 import { RAFT } from '../../protocols/raft/simulation/raft.ts';
 import { bootNode, cloneSimNode, makeSimNode, settingsOf, type SimNode } from './sim-node.ts';
 
-/** One simulated cluster at one moment. One owner; `clone()` gives an independent copy that shares what does not change. */
+/** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol = MultiPaxos> {
-  /** Of the protocol that its nodes run. */
+  /** The protocol implementation that the nodes run. */
   readonly rules: Protocol<P>;
   readonly header: RunHeader<P>;
-  /** As it is now, after the inputs that changed it. */
+  /** The current configuration, including changes made by inputs. */
   config: Config;
   /** The time of the last event. */
   now: Micros = 0;
@@ -52,12 +53,12 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   timerStream: Stream;
   diskStream: Stream;
   stallStream: Stream;
-  /** What is to happen. */
+  /** The queue of scheduled events. */
   agenda = new Agenda<P>();
-  /** What the event being executed has done so far. */
+  /** Collects the effects of the event being executed. */
   readonly recorder = new EventRecorder<P>();
   private running: Digest = makeDigest();
-  /** Sessions of former runs, by each client at most: those of this run come after them. */
+  /** First session index of this run. Earlier runs on the same disks used the lower indexes. */
   private readonly firstSession: number;
 
   constructor(rules: Protocol<P>, header: RunHeader<P>, firstSession = sessionsUsed(rules, header.disks ?? [])) {
@@ -74,7 +75,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     this.firstSession = firstSession;
   }
 
-  /** When the next event happens; null: nothing is scheduled. */
+  /** Returns the time of the next event, or null if none is scheduled. */
   nextAt(): Micros | null {
     return this.agenda.peek()?.at ?? null;
   }
@@ -85,14 +86,14 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return kind === 'wake' ? 'deliver' : kind;
   }
 
-  /** When the next event is a sync: the nodes whose syncs complete at that instant, which are the very next events. */
+  /** If the next event is a sync, returns all nodes whose syncs complete at that instant. These syncs run before any other event. */
   syncsDue(): readonly NodeId[] {
     const next = this.agenda.peek();
     if (next === undefined || next.what.kind !== 'sync') return [];
     return this.nodes.filter((n) => n.status !== 'paused' && n.disk.sync?.dueAt === next.at).map((n) => n.id);
   }
 
-  /** The messages under way, oldest first. */
+  /** Returns the in-flight messages, oldest first. */
   flights(): readonly Flight<P>[] {
     return this.agenda.flights();
   }
@@ -117,7 +118,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return undefined;
   }
 
-  /** Executes the least event; null where nothing is scheduled. */
+  /** Executes the next event. Returns null if none is scheduled. */
   step(): EventRecord<P> | null {
     const next = this.agenda.pop();
     if (next === undefined) return null;
@@ -129,8 +130,8 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   }
 
   /**
-   * An input takes effect, as event number `events`. Requires now ≤ at ≤ nextAt(). One that cannot take effect (a node that does not exist,
-   * a message that has arrived) is an event that changes nothing and says why.
+   * Applies an input as the next event. Requires `now <= at <= nextAt()`. An invalid input, such as one for an unknown node or a delivered
+   * message, becomes an event that changes nothing and records the reason.
    */
   apply(input: Input, at: Micros): EventRecord<P> {
     assert(at >= this.now && at <= (this.nextAt() ?? at), 'an input takes effect between two events', {
@@ -162,13 +163,13 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return w;
   }
 
-  // What follows is for the folder's own files: clients, faults.
+  // The methods below are internal to `sim/`, for clients and faults.
 
   note(note: WorldNote<P>): void {
     this.recorder.worldNoted(note);
   }
 
-  /** Sends a message from a node or a client, or delivers it to the node itself without the network. `leaves`: when, if not now. */
+  /** Sends a message. Messages to the sender itself bypass the network. `departsAt` defaults to the current time. */
   send(from: Address, to: Address, message: P['message'], leaves: Micros = this.now): void {
     if (from === to) {
       const flight = this.network.local(from, message, this.now, this.events);
@@ -179,7 +180,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     for (const flight of this.network.send(this.config, from, to, message, leaves, this.events)) this.launch(flight);
   }
 
-  /** Puts a flight into the queue; one that waits stays out of it. */
+  /** Schedules a flight's delivery. A held flight stays out of the queue. */
   launch(flight: Flight<P>, rank: number = RANK.other): void {
     if (flight.waits === true) this.agenda.hold(flight);
     else this.agenda.schedule(Math.max(this.now, flight.endsAt), rank, flight.sentBy, { kind: 'deliver', flight });
@@ -194,13 +195,13 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     this.agenda.arrivals.set(client, this.agenda.schedule(this.now + after, RANK.other, this.events, { kind: 'arrival', client }));
   }
 
-  /** Gives every node the settings that the configuration says. */
+  /** Propagates the current configuration to every node. */
   applySettings(): void {
     const settings = settingsOf(this);
     for (const n of this.nodes) n.node.settings = settings;
   }
 
-  /** S1: opens a session, which no entry on the disks of a former run may have used. */
+  /** Opens a client session with an ID that no earlier run on these disks has used (S1). */
   open(client: ClientId, nth: number, to: NodeId): SimSession {
     const s = makeSession(client, this.firstSession + nth, to);
     this.sessions.push(s);
@@ -208,7 +209,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return s;
   }
 
-  /** Changes the number of closed-loop clients: new ones start, those above the number stop after their present command. */
+  /** Matches the clients to `config.clients`. New clients start, and surplus clients stop after their current command. */
   reconcileClients(): void {
     for (let i = 1; i <= this.config.clients; i++) {
       const client = YOU + i;
@@ -279,11 +280,11 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     if (isClient(to)) this.toClient(message);
     else {
       const n = this.node(to);
-      // Nobody listens yet where a log is still being read.
+      // A node that is still replaying its log cannot receive messages.
       if (n.status === 'crashed' || this.now < n.readyAt) return { kind: 'lose', flight, why: 'down' };
       onArrived(this, n, s);
     }
-    return s.what as Happening<P>; // the same shape, already made
+    return s.what as Happening<P>; // Same shape, so no allocation is needed.
   }
 
   private toClient(m: P['message']): void {
@@ -322,19 +323,19 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   }
 }
 
-/** For what is the same in every protocol. */
+/** A world of any protocol, for protocol-independent code. */
 export type AnyWorld = World<AnyProtocol>;
 
 const RULES: Readonly<Record<ProtocolName, Protocol<AnyProtocol>>> = { 'multi-paxos': MULTI_PAXOS, raft: RAFT };
 
-/** The world that a header describes, before its first event. */
+/** Creates the initial world for a run header. */
 export function makeAnyWorld(header: RunHeader<AnyProtocol>): AnyWorld {
   const world = new World(RULES[header.config.protocol], header);
   world.begin();
   return world;
 }
 
-/** The same for code that reads the nodes of one protocol: Multi-Paxos, or the one given, which then replaces the header's. */
+/** Typed variant of `makeAnyWorld`. Creates a Multi-Paxos world unless `rules` is given, which overrides the header's protocol. */
 export function makeWorld(header: RunHeader): World;
 export function makeWorld<P extends AnyProtocol>(header: RunHeader<P>, rules: Protocol<P>): World<P>;
 export function makeWorld(header: RunHeader<AnyProtocol>, rules?: Protocol<AnyProtocol>): AnyWorld {
@@ -344,7 +345,7 @@ export function makeWorld(header: RunHeader<AnyProtocol>, rules?: Protocol<AnyPr
 
 export const isPaxos = (world: AnyWorld): world is World => world.rules.name === 'multi-paxos';
 
-/** For code that reads the nodes of Multi-Paxos, and is given no other world. */
+/** Narrows a world to Multi-Paxos. Throws for any other protocol. */
 export function paxosWorld(world: AnyWorld): World {
   assert(isPaxos(world), 'this code knows Multi-Paxos only');
   return world;

@@ -1,4 +1,4 @@
-// A run cut off at a moment: what lies before it, and nothing that would give away what comes after. For assignments.
+// Truncates a run for an assignment, removing everything that would reveal what happens next.
 import type { EventNumber } from '../../base/units.ts';
 import { onlyTitle, type Bookmark } from '../history/about.ts';
 import type { Run } from '../history/run.ts';
@@ -6,7 +6,7 @@ import { courseOf } from './exports/executed.ts';
 
 const ONLY = 1;
 
-/** Up to just after so many events of a branch. Other branches, notes and bookmarks are left out; what was done before it is nobody’s act any more. */
+/** Returns the first `event` events of one branch, without other branches, notes or bookmarks. The remaining inputs become scripted. */
 export function cutRun(run: Run, branch: number, event: EventNumber, words?: Pick<Bookmark, 'title' | 'text'>): Run {
   const journal = courseOf(run, branch).journal.filter((e) => e.event < event);
   const { scripted: _, ...header } = run.header;
@@ -20,6 +20,6 @@ export function cutRun(run: Run, branch: number, event: EventNumber, words?: Pic
   };
 }
 
-/** Where the digests of such a run stand. */
+/** Returns the digest table for a truncated run. */
 export const digestsOfCut = (digest: number, event: EventNumber): ReadonlyMap<number, readonly { event: EventNumber; digest: number }[]> =>
   new Map([[ONLY, event === 0 ? [] : [{ event, digest }]]]);

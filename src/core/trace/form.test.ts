@@ -1,5 +1,5 @@
-// The syntax of trace files belongs to its version: a reader that meets a field or an input that it does not know calls the file malformed, and only
-// a higher version tells it that the file is newer. testdata/form-N.txt lists what version N has.
+// Any change to the trace file syntax needs a new file version. Otherwise older readers would report new files as malformed instead of
+// newer. `testdata/form-N.txt` lists the syntax of version N.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { FIELDS } from '../sim/fields.ts';
@@ -8,7 +8,7 @@ import { branchSchema, tracedEntrySchema, rowSchema } from './schema.ts';
 import { bookmarkLine, digestLine, diskLine, endLine, headerForm } from './trace-lines.ts';
 import { FILE_VERSION } from './version.ts';
 
-/** A schema as valibot has it. */
+/** The parts of a valibot schema that this test inspects. */
 interface Form {
   readonly type: string;
   readonly entries?: Readonly<Record<string, Form>>;
@@ -21,7 +21,7 @@ interface Form {
   readonly pipe?: readonly { readonly type: string; readonly requirement?: unknown }[];
 }
 
-/** Each place of a value, with what may stand there. */
+/** Lists every path in a schema with its allowed values. */
 function placesOf(form: Form, place: string): string[] {
   const { type, entries, options, key, wrapped, item, items, literal, pipe = [] } = form;
   const bounds = pipe.flatMap(({ type: name, requirement }) =>
@@ -37,7 +37,7 @@ function placesOf(form: Form, place: string): string[] {
   return [type === 'literal' ? `${place} = ${String(literal)}` : `${place}: ${type}`, ...bounds];
 }
 
-/** One of several forms, which are told apart by the field `key`: each kind with its own fields. */
+/** Lists the paths of one option of a union discriminated by `key`. */
 function kindsOf({ entries }: Form, key: string, place: string): string[] {
   const { [key]: kind, ...rest } = entries!;
   return (kind!.options ?? [kind!.literal]).flatMap((name) => [
@@ -65,7 +65,7 @@ function today(): string[] {
   return [...new Set([...places, ...fields, ...ALL_SWITCHES.map((name) => `config.switches = ${name}`)])].sort();
 }
 
-it(`the form of trace lines is that of file version ${FILE_VERSION}`, () => {
+it(`the trace schema matches file version ${FILE_VERSION}`, () => {
   const file = new URL(`testdata/form-${FILE_VERSION}.txt`, import.meta.url);
   if (process.env['REWRITE'] !== undefined && !existsSync(file)) writeFileSync(file, `${today().join('\n')}\n`);
   const help = `Older readers would call such a file malformed, not newer. Raise FILE_VERSION (src/core/trace/version.ts), add a step to upgrade.ts, then REWRITE=1 npx vitest run src/core/trace/form.test.ts.`;

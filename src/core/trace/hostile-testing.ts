@@ -1,5 +1,5 @@
-// For tests: files that are not what they should be, made from good ones, always the same ones: cut, swapped, doubled, retyped, overgrown, of other
-// encodings, and such as would keep a machine busy for years. What a reader does with them is for the tests.
+// Deterministically derives invalid trace files from a valid one: truncated, reordered, mistyped, oversized, wrongly encoded, or extremely
+// expensive to replay.
 import { between, makeStream, pick } from '../../base/prng.ts';
 
 export interface HostileFile {
@@ -23,13 +23,13 @@ const VALUES: readonly (readonly [string, unknown])[] = [
   ['a tag', '<img src=x onerror=alert(1)>\u0000'],
 ];
 
-/** `good`: the text of a trace that opens, with branches, inputs, bookmarks and digests. */
+/** Yields all invalid files. `good` must be a valid trace with branches, inputs, bookmarks and digests. */
 export function* hostileFiles(good: string): Generator<HostileFile> {
   yield* malformedFiles(good);
   yield* expensiveFiles(good);
 }
 
-/** The hostile files that are cheap to create and to refuse. */
+/** Yields the invalid files that are cheap to create and reject. */
 export function* malformedFiles(good: string): Generator<HostileFile> {
   const lines = good.trimEnd().split('\n');
   yield* cut(good);
@@ -40,7 +40,7 @@ export function* malformedFiles(good: string): Generator<HostileFile> {
   yield* scrambled(good);
 }
 
-/** The hostile files that are huge or that claim a very long run. */
+/** Yields the invalid files that are huge or claim a very long run. */
 export function* expensiveFiles(good: string): Generator<HostileFile> {
   const lines = good.trimEnd().split('\n');
   yield* overgrown(lines);
@@ -141,7 +141,7 @@ function* overgrown(lines: readonly string[]): Generator<HostileFile> {
   yield { name: 'a million fields', text: put(lines, 1, `{${Array.from({ length: 300_000 }, (_, i) => `"a${i}":1`).join(',')}}`) };
 }
 
-// Some of a text’s characters changed, gone or doubled; the seed says which.
+// Replaces, deletes or duplicates a few characters, chosen by seed.
 function* scrambled(good: string): Generator<HostileFile> {
   for (let seed = 1; seed <= 80; seed++) {
     const random = makeStream(seed, 'hostile');
@@ -155,7 +155,7 @@ function* scrambled(good: string): Generator<HostileFile> {
   }
 }
 
-/** Right in every line, and a lie as a whole: much to execute, and nothing that confirms it. */
+/** Yields files with valid lines that claim a long run, with missing or false digests. */
 function* endless(lines: readonly string[]): Generator<HostileFile> {
   const header = parse(lines[0]!);
   const file = (name: string, config: Line, body: readonly object[]): HostileFile => {
@@ -183,7 +183,7 @@ function* endless(lines: readonly string[]): Generator<HostileFile> {
   }
   yield file('a tip of a billion, a lie every 9,999 events', {}, [branch(1_000_000_000), ...lies(1_000_000_000, 9_999)]);
   const busy = { nodes: 9, clients: 32, thinkMicros: 0, checkpointEvery: 1, duplicatePpm: 200_000 };
-  // Takes long to copy, and is copied at every slot.
+  // A large state that is expensive to copy and is checkpointed at every slot.
   const items = Array.from({ length: 60_000 }, (_, i) => [`k${i}`, 'v', 1]);
   const state = { items, sessions: [] };
   const checkpoint = { index: 60_000, state, digest: 1, configurations: [{ from: 1, slot: 0, members: [1, 2, 3] }], retired: [], bytes: 1 };

@@ -1,4 +1,2 @@
-// Texts of strangers, for a terminal.
-
-/** The text without characters that could steer a terminal. */
+/** Replaces control and formatting characters, except newlines, so that untrusted text is safe to print in a terminal. */
 export const legible = (text: string): string => text.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, ' ');

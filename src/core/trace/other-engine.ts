@@ -1,6 +1,7 @@
-// What to say where a trace does not run as it did, and another engine made it.
 import { ENGINE_VERSION, type TraceFile } from './version.ts';
 
-/** A sentence with a space before it, or '' where the engine is the same. */
+/**
+ * Returns a sentence, with a leading space, to append to a replay error if another engine version saved the trace. Otherwise returns ''.
+ */
 export const otherEngine = ({ engine }: TraceFile): string =>
   engine === ENGINE_VERSION ? '' : ` It was saved by version ${engine} of the engine; this is version ${ENGINE_VERSION}.`;

@@ -1,4 +1,4 @@
-// Logs of other programs are read in each of the forms that ShiViz takes, and drawn with an arrow for each message and no more.
+// Tests parsing of each ShiViz log layout, and that the diagram has exactly one arrow per message.
 import { describe, expect, it } from 'vitest';
 import { looksLikeOtherLog, readOtherLog, type OtherLog } from './other-log.ts';
 import { otherLogPicture } from '../../features/import-log/model/other-log-picture.ts';
@@ -17,38 +17,38 @@ const log = (text: string): OtherLog => {
   return read.value;
 };
 
-describe('the log of another program', () => {
+describe('external log', () => {
   it.each([
     ['the words above', EVENTS.map(([says, clock]) => `${says}\n${clock}`)],
     ['the words below', EVENTS.map(([says, clock]) => `${clock}\n${says}`)],
     ['an expression first', ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', '', ...EVENTS.map(([says, clock]) => `${says}\n${clock}`)]],
     ['another order', EVENTS.map(([says, clock]) => `${says}\n${clock}`).reverse()],
-  ])('with %s', (_, lines) => {
+  ])('parses a log with %s', (_, lines) => {
     const text = lines.join('\n');
     expect(looksLikeOtherLog(text)).toBe(true);
     expect(log(text).events).toEqual([
       { host: 'p1', says: 'sends prepare 5', from: [] },
       { host: 'a1', says: 'promises 5', from: [0] },
       { host: 'a1', says: 'tells a2', from: [] },
-      expect.objectContaining({ from: [2] }), // and none from p1, which a1 knew
+      expect.objectContaining({ from: [2] }), // No message from p1: a1 already knew that event.
       expect.objectContaining({ from: [2] }),
     ]);
   });
 
-  it('is drawn with all its hosts, words and messages', () => {
+  it('renders all hosts, descriptions and messages', () => {
     const svg = toSvg(otherLogPicture(log(EVENTS.flat().join('\n')), 'Paxos <by hand>', 'light'));
     for (const said of ['>p1<', '>a2<', '>hears of it<', 'Paxos &lt;by hand&gt;']) expect(svg).toContain(said);
     expect(svg.match(/stroke-linecap="round"/g)).toHaveLength(3);
   });
 
-  it('is refused with its line where an event stands twice, and where it is too long', () => {
+  it('rejects a duplicate event with its line number, and a log that is too long', () => {
     const twice = [...EVENTS, EVENTS[1]!].flat().join('\n');
     expect(readOtherLog(twice)).toMatchObject({ error: 'Line 12: found event 1 of a1 a second time; expected it once.' });
     const long = Array.from({ length: 3_000 }, (_, i) => `x\np1 {"p1":${i + 1}}`).join('\n');
     expect(readOtherLog(long)).toMatchObject({ error: expect.stringContaining('expected at most 2,000') });
   });
 
-  it('is not what Synod reads otherwise', () => {
+  it('does not mistake other Synod formats for an external log', () => {
     for (const text of ['cluster 3\nrun 1s', '{"format":"synod-trace"}\n{"type":"end"}', '{\n"cluster": { "nodes": 3 }\n}', 'x {"y":1}'])
       expect(looksLikeOtherLog(text)).toBe(false);
   });

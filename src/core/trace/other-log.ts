@@ -1,12 +1,12 @@
-// The log of another program, with vector clocks: for each event a line in words, and one with the host and its clock, in either order, as ShiViz has them.
-// Read here as events in an order that keeps every cause before what follows from it.
+// Parses another program's vector clock log in ShiViz format into causally ordered events. Each event has a description line and a line
+// with its host and clock, in either order.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { grouped } from '../../base/units.ts';
 
 export interface OtherEvent {
   readonly host: string;
   readonly says: string;
-  /** Events of other hosts, by their place in the list, that it is the first of its host to know: the messages that came. */
+  /** Indexes of the events on other hosts from which this event received a message. */
   readonly from: readonly number[];
 }
 
@@ -20,7 +20,7 @@ export const OTHER_LOG_LIMITS = { events: 2_000, hosts: 50 } as const;
 const CLOCK = /^\s*(\S+)\s+(\{.*\})\s*$/;
 const HEAD = 20_000;
 
-/** By its first lines alone: a host and a clock that knows the host. */
+/** Whether one of the first lines has a host and a vector clock that includes that host. */
 export const looksLikeOtherLog = (text: string): boolean =>
   text
     .slice(0, HEAD)
@@ -49,7 +49,7 @@ interface Found extends Clocked {
   readonly line: number;
 }
 
-/** A text that looks like such a log, as its events. */
+/** Parses a text accepted by `looksLikeExternalLog`. */
 export function readOtherLog(text: string): Result<OtherLog> {
   const found = foundIn(text);
   if (found.length > OTHER_LOG_LIMITS.events)
@@ -70,14 +70,14 @@ export function readOtherLog(text: string): Result<OtherLog> {
     known.set(host, clock);
     const news = [...clock].filter(([other, n]) => other !== host && n > (before?.get(other) ?? 0));
     const causes = news.flatMap(([other, n]) => places.get(`${other} ${n}`) ?? []);
-    // One that another of them knew came with that one.
+    // Drop causes that are known transitively through another cause.
     const direct = causes.filter((c) => !causes.some((d) => d !== c && knows(inOrder[d]!, inOrder[c]!)));
     return { host, says, from: direct };
   });
   return ok({ hosts, events });
 }
 
-/** Whether every event stands after all that it knows of. */
+/** Whether every event comes after all its causes. */
 function keepsOrder(found: readonly Found[]): boolean {
   const past = new Map<string, number>();
   return found.every(({ host, clock }) => {
@@ -86,7 +86,7 @@ function keepsOrder(found: readonly Found[]): boolean {
   });
 }
 
-/** What follows from an event knows more than that knew: the sum of its clock is higher. */
+/** Sorts by the sum of the vector clock, which is always higher for an effect than for its cause. */
 const ordered = (found: readonly Found[]): readonly Found[] =>
   found
     .map((event) => ({ event, sum: [...event.clock.values()].reduce((a, b) => a + b, 0) }))
@@ -95,7 +95,7 @@ const ordered = (found: readonly Found[]): readonly Found[] =>
 
 const knows = (later: Clocked, earlier: Clocked): boolean => (later.clock.get(earlier.host) ?? 0) >= earlier.clock.get(earlier.host)!;
 
-// The words stand above their clock, or below it. Where the first clock has a line above that is no expression of ShiViz', it is above.
+// Descriptions precede their clocks if the first clock has a line above it other than a ShiViz regular expression. Otherwise they follow.
 function foundIn(text: string): readonly Found[] {
   const lines = text.split('\n');
   const start = lines[0]?.includes('(?<') === true ? 2 : 0;

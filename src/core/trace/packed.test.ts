@@ -1,4 +1,3 @@
-// Texts made small and back: whole again to the byte, bounded while they grow, and refused with a sentence where they are none.
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -13,7 +12,7 @@ function drive<T>(work: Generator<void, T>): { readonly value: T; readonly piece
 const pack = (text: string): Uint8Array => drive(deflateText(text)).value;
 const unpack = (bytes: Uint8Array, limit?: number) => drive(inflateText(bytes, 'The link', limit)).value;
 
-test('any text comes back as it was', () => {
+test('round-trips any text', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme', maxLength: 2_000 }), (text) => {
       const bytes = pack(text);
@@ -27,7 +26,7 @@ test('any text comes back as it was', () => {
   );
 });
 
-test('a long text goes in pieces, both ways', () => {
+test('compresses and decompresses a long text in chunks', () => {
   const text = Array.from({ length: 60_000 }, (_, i) => `line ${(i * 7919) % 65_537}`).join('\n');
   const packed = drive(deflateText(text));
   expect(packed.pieces).toBeGreaterThan(8);
@@ -36,17 +35,17 @@ test('a long text goes in pieces, both ways', () => {
   expect(back.pieces).toBeGreaterThan(50);
 });
 
-test('what would grow beyond the limit is refused while it grows', () => {
+test('stops decompressing as soon as the size limit is exceeded', () => {
   const bomb = deflateRawSync(Buffer.alloc(64_000_000));
   expect(bomb.length).toBeLessThan(70_000);
   const { value, pieces } = drive(inflateText(bomb, 'The link'));
   expect(value).toEqual({ ok: false, error: 'The link unpacks to more than 32,000,000 bytes; expected at most that many.' });
-  expect(pieces).toBeLessThan(40); // of more than sixty: the rest was never unpacked
+  expect(pieces).toBeLessThan(40); // The input has more than 60 chunks, and the rest is never decompressed.
   expect(unpack(pack('abcdef'), 5)).toMatchObject({ ok: false });
   expect(unpack(pack('abcdef'), 6)).toEqual({ ok: true, value: 'abcdef' });
 });
 
-test('what is cut short, changed, or no text is refused', () => {
+test('rejects truncated, corrupted and non-UTF-8 data', () => {
   const whole = pack('{"format":"synod-trace"}\n'.repeat(50) + 'the end of it');
   const cut = 'The link cannot be unpacked: a part of it is missing or has been changed on the way.';
   expect(unpack(new Uint8Array(0))).toMatchObject({ ok: false, error: 'The link is empty; expected a text that was deflated.' });

@@ -1,19 +1,17 @@
-// A text made small and back: deflate (RFC 1951), and base64url (RFC 4648) for where only plain characters pass, as in the fragment of an
-// address. Both ways go in pieces, so that whoever drives one can do something else meanwhile; what would grow beyond its limit is refused
-// while it grows, never after. Knows nothing of traces: what comes out is a text from outside, to be read like every other.
+// Deflate (RFC 1951) and base64url (RFC 4648), for text in URL fragments. Compression and decompression are chunked so that the caller
+// stays responsive, and the size limit is enforced during decompression. The output is untrusted and must be validated.
 import { Deflate, Inflate, strFromU8, strToU8 } from 'fflate';
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { MAX_CHARACTERS } from './read-lines.ts';
 import { grouped } from '../../base/units.ts';
 
-/** Bytes taken between two yields: a few milliseconds each. */
+/** Bytes processed between yields, which takes a few milliseconds. */
 const PIECE_TO_DEFLATE = 65_536;
-/** Deflate makes at most 1,032 bytes of one: a piece becomes a megabyte at worst. */
+/** Deflate expands by at most 1,032 times, so one chunk yields at most about 1 MB. */
 const PIECE_TO_INFLATE = 1_024;
 const PIECE_TO_COMPARE = 4_000_000;
 const BEST = 9;
 
-/** The text as bytes, deflated. */
 export function* deflateText(text: string): Generator<void, Uint8Array> {
   const bytes = strToU8(text);
   const chunks: Uint8Array[] = [];
@@ -26,7 +24,7 @@ export function* deflateText(text: string): Generator<void, Uint8Array> {
   return joined(chunks);
 }
 
-/** The text again, or a sentence: what is no deflated text, and what is larger than `limit` bytes. `what`: how the sentence begins. */
+/** Decompresses text. Fails on invalid data or more than `limit` bytes of output. `what` is the subject of the error message. */
 export function* inflateText(packed: Uint8Array, what: string, limit = MAX_CHARACTERS): Generator<void, Result<string>> {
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -47,7 +45,7 @@ export function* inflateText(packed: Uint8Array, what: string, limit = MAX_CHARA
   return yield* decoded(joined(chunks), what);
 }
 
-// Bytes that are no UTF-8 come back as other bytes than they were.
+// Validates UTF-8 by re-encoding, since invalid bytes do not round-trip.
 function* decoded(bytes: Uint8Array, what: string): Generator<void, Result<string>> {
   const text = strFromU8(bytes);
   const again = strToU8(text);
@@ -72,10 +70,10 @@ function joined(chunks: readonly Uint8Array[]): Uint8Array {
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const BITS = 6;
 
-/** How many characters so many bytes take in base64url. */
+/** Returns the number of base64url characters needed for `bytes` bytes. */
 export const base64urlLength = (bytes: number): number => Math.ceil((bytes * 8) / BITS);
 
-/** Without padding. */
+/** Encodes without padding. */
 export function toBase64url(bytes: Uint8Array): string {
   const digits: string[] = [];
   for (let at = 0; at < bytes.length; at += 3) {
@@ -86,7 +84,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return digits.join('');
 }
 
-/** Null where it is no base64url. */
+/** Returns null for invalid input. */
 export function fromBase64url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const bytes = new Uint8Array((text.length * BITS) >> 3);

@@ -1,20 +1,19 @@
-// Untrusted text as JSON objects, one a line, within bounds: size of the text, of a line, depth of nesting, names of fields. What exceeds
-// them is refused with the line before anything is made of it.
+// Parses untrusted JSON lines, with limits on total size, line length, nesting depth and field names. Errors name the offending line.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { grouped } from '../../base/units.ts';
 
-/** A legitimate trace of a million events is far below this. */
+/** Maximum trace file length. A legitimate trace of a million events is far smaller. */
 export const MAX_CHARACTERS = 32_000_000;
 export const MAX_LINE = 4_000_000;
 const MAX_DEPTH = 12;
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** Hands each line’s object to `take` with its number, from 1; stops at the first refusal. Gives the number of lines. */
+/** Passes each parsed line and its 1-based number to `onLine`, stopping at the first error. Returns the line count. */
 export function readLines(text: string, take: (line: JsonObject, number: number) => Result<null>): Result<number> {
   if (text.length > MAX_CHARACTERS)
     return refuse(`The file has ${grouped(text.length)} characters; expected at most ${grouped(MAX_CHARACTERS)}.`);
-  let start = text.charCodeAt(0) === 0xfeff ? 1 : 0; // a byte order mark, as some editors leave it
+  let start = text.charCodeAt(0) === 0xfeff ? 1 : 0; // Skip the byte order mark that some editors add.
   let number = 0;
   while (start < text.length) {
     const newline = text.indexOf('\n', start);
@@ -45,20 +44,20 @@ function readLine(line: string, number: number): Result<JsonObject> {
     return refuse(`Line ${number}: found ${quoted(line)}; expected a JSON object.`);
   const strange = strangeIn(parsed);
   if (strange !== null) return refuse(`Line ${number}: found ${strange}.`);
-  // The mark that a decoder leaves where bytes are no UTF-8. One that a person typed is written as an escape.
+  // A decoder inserts U+FFFD for invalid UTF-8. A U+FFFD typed by a user is always written as an escape.
   const mark = line.indexOf('\ufffd');
   if (mark >= 0) return refuse(`Line ${number}: found bytes at character ${mark + 1} that are no text; expected UTF-8.`);
   return ok(parsed as JsonObject);
 }
 
-/** What was found, short enough for a sentence, and without characters that could disturb it. */
+/** Quotes untrusted text for an error message, truncated and without control characters. */
 export function quoted(text: string): string {
   const clean = text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd]+/gu, ' ').trim();
   if (clean === '') return 'nothing that can be read';
   return `“${clean.length > 60 ? `${clean.slice(0, 59)}…` : clean}”`;
 }
 
-// Before parsing, so that no depth of nesting reaches the parser.
+// Runs before parsing, so that deeply nested input never reaches the parser.
 function isTooDeep(line: string): boolean {
   let depth = 0;
   let inString = false;
@@ -75,8 +74,8 @@ function isTooDeep(line: string): boolean {
   return false;
 }
 
-// `__proto__`, `constructor`, … : names that every object has, which a check of known names would let pass. And half characters: text that
-// cannot be written to any file again.
+// Finds `Object.prototype` field names such as `__proto__`, which would pass a check for known names, and lone surrogates, which cannot be
+// written to a file.
 function strangeIn(value: unknown): string | null {
   if (typeof value === 'string') return isWhole(value) ? null : `the half of a character in ${quoted(value)}; expected whole ones`;
   if (typeof value !== 'object' || value === null) return null;

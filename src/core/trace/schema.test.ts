@@ -1,4 +1,4 @@
-// What is read back from outside has its form, or is refused with the place: checkpoints, changes of members, inputs (trace-refusals.test.ts: files).
+// Schema validation of records and inputs. Complete trace files are tested separately.
 import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { makeWorld } from '../sim/world.ts';
@@ -17,8 +17,8 @@ const said = (record: unknown): string => {
 const changed = (change: object): unknown => ({ ...found, checkpoint: { ...found.checkpoint, ...change } });
 const { state } = found.checkpoint;
 
-describe('a record read back', () => {
-  it('is what was written: every record of a run with checkpoints', () => {
+describe('the record schema', () => {
+  it('accepts every record of a run with checkpoints', () => {
     for (const r of records) expect(check(recordSchema, 'r', JSON.parse(JSON.stringify(r)))).toEqual({ ok: true, value: r });
   });
 
@@ -33,13 +33,13 @@ describe('a record read back', () => {
     ['a reply that is none', { state: { ...state, sessions: [[101_000, 1, { version: 1, value: 7 }]] } }],
     ['too many keys', { state: { ...state, items: Array.from({ length: LIMITS.itemsOfCheckpoint + 1 }, () => ['x', '1', 1]) } }],
     ['a field more', { more: 1 }],
-  ])('is refused with %s, at its place', (_, change) => {
+  ])('rejects %s and reports the field path', (_, change) => {
     expect(said(changed(change))).toMatch(/^The record, at checkpoint\..*\.$/s);
     expect(said(changed(change)).length).toBeLessThan(400);
   });
 });
 
-describe('an input read back', () => {
+describe('the input schema', () => {
   it.each<[unknown, boolean]>([
     [{ kind: 'stall', node: 1, micros: 5 }, true],
     [{ kind: 'stall', node: 1 }, false],

@@ -1,5 +1,5 @@
-// The form of everything of a run that is read back from outside: inputs, disk records, journal entries, headers, branches. Shared by trace
-// files and storage. A schema bounds every number, text and list, so that nothing hostile gets further than a sentence; it never repairs.
+// Validation schemas for untrusted run data: inputs, disk records, journal entries, headers and branches. Shared by trace files and
+// storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
 import * as v from 'valibot';
 import { refuse, ok, type Result } from '../../base/result.ts';
 import { ABOUT_LIMITS } from '../history/about.ts';
@@ -13,26 +13,26 @@ import type { DiskRow, Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { MAX_FIELD_TEXT } from '../sim/field-spec.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
-/** What may be stored or sent at most. */
+/** Upper bounds for stored and imported run data. */
 export const LIMITS = {
-  /** Nodes of one world, added ones too. */
+  /** Maximum nodes in a world, including added nodes. */
   nodes: 15,
-  /** About eleven days of virtual time, a hundred times over. */
+  /** About three years of virtual time. */
   micros: 100_000_000_000_000,
   events: 1_000_000_000_000,
   lsn: 1_000_000_000_000,
   slot: 1_000_000_000,
   round: 1_000_000_000,
   session: 10_000_000_000,
-  /** Sessions of one client that the disks of a run to be opened may have used: far below the above, so that new ones have numbers. */
+  /** Maximum sessions per client on imported disks. Far below `session`, so that new sessions still get valid IDs. */
   sessionsUsed: 1_000_000,
   key: 64,
   value: 1_024,
   commandsInEntry: 1_024,
-  /** Rows of a checkpoint: keys, and sessions. */
+  /** Maximum number of keys, and of sessions, in a checkpoint. */
   itemsOfCheckpoint: 100_000,
   bytes: 10_000_000_000,
-  /** Slots after its own from which a configuration governs. */
+  /** Maximum number of slots between a configuration entry and the slot where it takes effect. */
   after: 1_024,
   branches: 1_000,
   inputs: 1_000_000,
@@ -81,7 +81,7 @@ const machineState = v.strictObject({
   sessions: manyOf(v.strictTuple([whole(0, LIMITS.session), whole(1, LIMITS.slot), result]), LIMITS.itemsOfCheckpoint),
 });
 
-/** C2. Whether its digest is that of its state is for whoever recovers from it. */
+/** Checkpoint schema (C2). The digest is not verified here; that is left to recovery. */
 export const checkpointSchema: v.GenericSchema<unknown, Checkpoint> = v.strictObject({
   index: slot,
   state: machineState,
@@ -165,7 +165,7 @@ export const journalEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.stri
   ...entryFields,
   joined: v.exactOptional(v.literal(true)),
 });
-/** As a trace file has it. */
+/** A journal entry as written in a trace file, without `joined`. */
 export const tracedEntrySchema: v.GenericSchema<unknown, JournalEntry> = v.strictObject(entryFields);
 
 export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject({
@@ -176,7 +176,7 @@ export const branchSchema: v.GenericSchema<unknown, RunBranch> = v.strictObject(
   tip: event,
 });
 
-/** A text of one line, and one of several: people read it, so that no control character is in it. */
+/** Single-line and multi-line user-visible text. Control characters are rejected. */
 const lineOf = (max: number) => v.pipe(text(max), v.regex(/^\P{Cc}*$/u, 'expected a text without control characters'));
 const linesOf = (max: number) => v.pipe(text(max), v.regex(/^(?:\P{Cc}|[\n\t])*$/u, 'expected a text without control characters'));
 
@@ -202,7 +202,7 @@ export const aboutSchema = v.strictObject({
   bookmarks: manyOf(bookmarkSchema, ABOUT_LIMITS.bookmarks),
 });
 
-/** A configuration, by the table of `core/sim/config.ts`; the refusal is its own sentence. */
+/** Validates a configuration with `checkConfig` and passes its error message through. */
 export const configSchema: v.GenericSchema<unknown, Config> = v.pipe(
   v.unknown(),
   v.rawTransform(({ dataset, addIssue, NEVER }) => {
@@ -213,7 +213,7 @@ export const configSchema: v.GenericSchema<unknown, Config> = v.pipe(
   }),
 );
 
-/** The same without the fields that are missing in it: a run of an earlier engine has only those that its engine knows. */
+/** Like `configSchema`, but does not fill in missing fields, which a legacy engine would not know. */
 const earlierConfigSchema: v.GenericSchema<unknown, Config> = v.pipe(
   v.unknown(),
   v.rawTransform(({ dataset, addIssue, NEVER }) => {
@@ -235,7 +235,7 @@ export const earlierHeaderSchema = headerWith(earlierConfigSchema);
 
 const MAX_SAID = 120;
 
-/** Something untrusted by a schema: the value, or a sentence that begins with `what` and names the place, the found and the expected. */
+/** Validates untrusted data. The error message starts with `what` and gives the path, the found value and the expected value. */
 export function check<T>(schema: v.GenericSchema<unknown, T>, what: string, found: unknown): Result<T> {
   const result = v.safeParse(schema, found, { abortEarly: true });
   if (result.success) return ok(result.output);
@@ -244,7 +244,7 @@ export function check<T>(schema: v.GenericSchema<unknown, T>, what: string, foun
   return refuse(`${what}${place === null ? '' : `, at ${short(place)}`}: ${sayIssue(issue)}.`);
 }
 
-// Where the schema has words of its own, these; otherwise what was found, and what the bound or the form asks for.
+// Uses the schema's custom message if it has one, otherwise reports the found and expected values.
 function sayIssue({ message, received, expected, type, requirement }: v.BaseIssue<unknown>): string {
   const found = received === 'undefined' ? 'nothing' : short(received);
   if (!message.startsWith('Invalid'))
@@ -254,7 +254,7 @@ function sayIssue({ message, received, expected, type, requirement }: v.BaseIssu
   return `found ${found}; expected ${expected === 'never' ? 'no field of that name' : short(choices(expected ?? 'another'), 400)}`;
 }
 
-// `("a" | ("b" | "c"))` is how the schemas write a choice.
+// Rewrites valibot's union syntax, `("a" | ("b" | "c"))`, as a readable list.
 const choices = (expected: string): string =>
   expected
     .replace(/[()]/g, '')
@@ -269,13 +269,13 @@ const BOUNDS: Readonly<Record<string, string>> = {
   max_length: 'a length of at most #',
 };
 
-// What was found may be megabytes long, and of any characters.
+// Truncates and sanitizes untrusted text, which may be megabytes long.
 function short(said: string, most = MAX_SAID): string {
   const plain = said.slice(0, most * 2).replace(/\p{C}+/gu, ' ');
   return plain.length > most || said.length > most * 2 ? `${plain.slice(0, most)}…` : plain;
 }
 
-/** The same for a text that should be JSON. */
+/** Parses JSON text and validates the result like `validateWithSchema`. */
 export function checkJson<T>(schema: v.GenericSchema<unknown, T>, what: string, found: string): Result<T> {
   let parsed: unknown;
   try {

@@ -16,14 +16,14 @@ const fill = (template: string, some?: Partial<PageRun>): string => {
 
 const traceIn = (page: string): string => /id="synod-run"[^>]*>([\s\S]*?)<\/script>/.exec(page)![1]!;
 
-describe('the stand-alone page', () => {
-  it('holds the trace, the title, and how it opens', () => {
+describe('the standalone page', () => {
+  it('contains the trace, the title and the opening options', () => {
     const page = fill(TEMPLATE, { event: 12, embed: true });
     expect(page).toContain('<title>T · Synod</title>');
     expect(page).toContain('id="synod-run" data-event="12" data-embed="">{"a":1}\n</script>');
   });
 
-  it('keeps hostile text a text, and the trace means the same', () => {
+  it("escapes markup without changing the trace's meaning", () => {
     const trace = `${JSON.stringify({ title: HOSTILE })}\n`;
     const page = fill(TEMPLATE, { trace, title: HOSTILE });
     expect(page.match(/<\/?script/g)).toHaveLength(4);
@@ -32,12 +32,12 @@ describe('the stand-alone page', () => {
     expect(JSON.parse(traceIn(page))).toEqual({ title: HOSTILE });
   });
 
-  it('takes another run in the place of the one that it holds', () => {
+  it('replaces an already embedded run', () => {
     const first = fill(TEMPLATE, { trace: `${JSON.stringify({ title: HOSTILE })}\n`, title: HOSTILE, event: 3, embed: true });
     expect(fill(first, { title: 'Other' })).toBe(fill(TEMPLATE, { title: 'Other' }));
   });
 
-  it('refuses what is no template', () => {
+  it('rejects a page that is not the template', () => {
     expect(fillPage('<!doctype html><title>Not found</title>', run())).toMatchObject({
       ok: false,
       error: expect.stringContaining('synod-run'),

@@ -1,22 +1,22 @@
-// The stand-alone page as a text: the template that the build makes (one HTML file with the whole laboratory in it) and a run’s trace put into it.
-// A trace is JSON, where `<` can only stand in a text: written as \u003c it means the same to a reader of traces, and nothing to a reader of HTML.
+// Builds a standalone page by embedding a trace in the single-file HTML template from the build. In JSON, `<` occurs only inside strings,
+// so escaping it as \u003c preserves the trace and keeps it inert in HTML.
 import type { EventNumber } from '../../base/units.ts';
 import { ok, refuse, type Result } from '../../base/result.ts';
 
-/** The file’s name, beside the app’s own page. */
+/** File name of the standalone template, served next to the app's own page. */
 export const TEMPLATE_NAME = 'stand-alone.html';
-/** The element that holds the trace. */
+/** ID of the script element that holds the trace. */
 export const RUN_ELEMENT = 'synod-run';
 export const MAX_PAGE_BYTES = 2_000_000;
 
-/** What is put into the page. */
+/** The run and opening options embedded in a standalone page. */
 export interface PageRun {
-  /** A trace file’s text. */
+  /** Contents of the trace file. */
   readonly trace: string;
   readonly title: string;
-  /** The moment at which it opens and stands still; null: it opens at the start, and plays. */
+  /** The event at which the page opens paused, or null to play from the start. */
   readonly event: EventNumber | null;
-  /** It opens with stage and time only, for slides. */
+  /** Show only the stage and time controls, for use in slides. */
   readonly embed: boolean;
 }
 
@@ -25,7 +25,7 @@ const RUN_ENDS = '</script>';
 const TITLE_BEGINS = '<title>';
 const TITLE_ENDS = '</title>';
 
-/** The template with the run in it. A page that holds a run already gets the other one in its place. */
+/** Embeds a run in the template, replacing any run that is already there. */
 export function fillPage(template: string, run: PageRun): Result<string> {
   const titled = replaceBetween(template, TITLE_BEGINS, TITLE_ENDS, escapeText(run.title === '' ? 'Synod' : `${run.title} · Synod`));
   const filled = titled === null ? null : replaceBetween(titled, RUN_BEGINS, RUN_ENDS, `${attributesOf(run)}>${escapeTrace(run.trace)}`);
@@ -36,7 +36,7 @@ export function fillPage(template: string, run: PageRun): Result<string> {
     : ok(filled);
 }
 
-/** Everything else in the page stands before or after; what was between the two marks goes. */
+/** Replaces the text between two markers. Returns null if a marker is missing. */
 function replaceBetween(page: string, begins: string, ends: string, by: string): string | null {
   const from = page.indexOf(begins);
   const to = from < 0 ? -1 : page.indexOf(ends, from);

@@ -1,4 +1,4 @@
-// For the tests of this folder and of those to its right: runs that between them do everything that can happen, as data.
+// Test fixtures: scripted runs that together cover every kind of event.
 import { onlyTitle } from '../history/about.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -7,7 +7,7 @@ import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import type { DigestAt } from './trace-file.ts';
 
-/** Does something at an event, with what is under way. */
+/** An input, or a function that builds an input from the in-flight messages. */
 export type Act = Input | ((flights: readonly Flight[]) => Input);
 export interface Play {
   readonly name: string;
@@ -301,7 +301,7 @@ export const PLAYS: readonly Play[] = [
   },
 ];
 
-/** Runs the play; `see` gets every record with the world just after it. */
+/** Runs a script, calling `onEvent` with each record and the world after it. */
 export function perform(play: Play, see: (record: EventRecord, world: World) => void): void {
   const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...play.config } });
   for (let i = 0; i < play.events; i++) {
@@ -312,10 +312,9 @@ export function perform(play: Play, see: (record: EventRecord, world: World) => 
   }
 }
 
-/** Events between two digests. */
 const EVERY = 100;
 
-/** Executes a header and a journal to `tip`, with digests at intervals. */
+/** Executes a journal up to `tip` and returns periodic digests. */
 export function execute(header: RunHeader, journal: readonly JournalEntry[], tip: number): DigestAt[] {
   const world = makeWorld(header);
   const at = new Map(journal.map((e) => [e.event, e]));
@@ -329,7 +328,7 @@ export function execute(header: RunHeader, journal: readonly JournalEntry[], tip
   return digests;
 }
 
-/** A run of two branches with this journal, and its digests. */
+/** Builds a two-branch run from a journal, with its digests. */
 export function runOf(
   header: RunHeader,
   journal: readonly JournalEntry[],
@@ -363,7 +362,7 @@ const QUESTION = {
   why: 'Its time-out ends first.',
 };
 
-/** A small run, written about, as the trace files of the tests have it. */
+/** A small annotated run that the trace file tests share. */
 export const sample = (() => {
   const header = { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 } };
   const world = makeWorld(header);

@@ -1,4 +1,4 @@
-// Trace files: what is written is read again and runs the same, for ever. (trace-refusals.test.ts: what is refused.)
+// Round-trip and backward compatibility tests for trace files. Invalid files are tested separately.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -39,7 +39,7 @@ const small = runOf(
 );
 const TEXT = writeTrace(sample.run, sample.digests);
 describe('a trace file', () => {
-  it.each(PLAYS.map((p) => [p.name, p] as const))('carries a run that runs the same: %s', (_name, play) => {
+  it.each(PLAYS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, play) => {
     const journal: JournalEntry[] = [];
     const config: Config = { ...DEFAULT_CONFIG, ...play.config };
     let tip = 0;
@@ -58,7 +58,7 @@ describe('a trace file', () => {
     expect(again.at(-1)).toEqual({ event: tip, digest });
   });
 
-  it('carries disks, empty ones too, and text as it is', () => {
+  it('round-trips disks, including empty ones, and arbitrary text', () => {
     const journal = small.run.journal.get(0)!;
     const run: Run = {
       ...small.run,
@@ -69,7 +69,7 @@ describe('a trace file', () => {
     expect(opened(writeTrace(run, new Map())).run).toEqual(run);
   });
 
-  it('carries random journals', () => {
+  it('round-trips random journals', () => {
     const micros = fc.nat(10_000_000);
     const n = fc.integer({ min: 1, max: 5 });
     const text = fc.string({ unit: 'grapheme', maxLength: 20 });
@@ -114,10 +114,10 @@ describe('a trace file', () => {
   });
 
   it.each(Array.from({ length: FILE_VERSION }, (_, i) => i + 1))(
-    'of version %i opens for ever; of this engine, it runs the same',
+    'of version %i still opens, and replays identically if the engine matches',
     (version) => {
       const path = new URL(`./testdata/version-${version}.synod`, import.meta.url);
-      if (process.env['REWRITE'] === '1' && version === FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // never overwritten
+      if (process.env['REWRITE'] === '1' && version === FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // Existing fixtures are never overwritten.
       const text = readFileSync(path, 'utf8');
       expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version });
       const { run, digests, engine } = opened(text);
@@ -127,7 +127,7 @@ describe('a trace file', () => {
     },
   );
 
-  it('of version 1 is read as the same run, about which only the title is known', () => {
+  it('of version 1 is read as the same run, with a title as its only annotation', () => {
     const { run, digests } = opened(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));
     const config = {
       ...sample.run.header.config,
@@ -138,7 +138,7 @@ describe('a trace file', () => {
       replayMicros: 0,
     };
     expect(run).toMatchObject({ ...onlyTitle(sample.run.title), header: { ...sample.run.header, config }, branches: sample.run.branches });
-    // When its inputs came is of the engine of then.
+    // Input times depend on the engine version, so compare only the inputs.
     const inputs = (of: Run) => [...of.journal.values()].map((entries) => entries.map((e) => e.input));
     expect(inputs(run)).toEqual(inputs(sample.run));
     expect(opened(writeTrace(run, digests)).run).toEqual(run);

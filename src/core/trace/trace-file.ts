@@ -1,6 +1,6 @@
-// The file that a run is saved to (docs/reference/trace-format.md): one JSON object a line: header, disks, branches, bookmarks, inputs, digests, end. Opening it re-executes
-// the inputs and compares the digests; here it is only written and read. Reading trusts nothing and never repairs: it gives a whole run, or
-// one sentence with the line, what was found and what was expected.
+// Reads and writes trace files (docs/reference/trace-format.md): JSON lines with a header, disks, branches, bookmarks, inputs, digests and
+// an end line. Replay and digest verification happen elsewhere. The reader never repairs input: it returns a complete run, or an error with
+// the line number and the found and expected values.
 import { printDigest } from '../../base/digest.ts';
 import type { Result } from '../../base/result.ts';
 import { bookmarkOf } from '../history/about.ts';
@@ -11,7 +11,9 @@ import { ENGINE_VERSION, FILE_OF_ENGINE, FILE_VERSION, TRACE_FORMAT, type Digest
 
 export { ENGINE_VERSION, FILE_VERSION, TRACE_FORMAT, type DigestAt, type TraceFile } from './version.ts';
 
-/** The run as a file’s text. Its end line says how many lines there are, so that a reader sees whether one is missing. `engine`: the one that executed it. */
+/**
+ * Serializes a run. The end line holds the line count, so that readers detect missing lines. `engine` is the version that executed the run.
+ */
 export function writeTrace(
   run: Run,
   digests: ReadonlyMap<number, readonly DigestAt[]>,
@@ -38,16 +40,16 @@ export function writeTrace(
   return lines.map((l) => `${escaped(JSON.stringify(l))}\n`).join('');
 }
 
-/** How many of the first branch’s inputs no person made, of those that the file has. */
+/** Returns the number of scripted inputs, capped at the length of the root branch's journal. */
 function scriptedIn({ header, branches, journal }: Run): number {
   const first = branches.find((b) => b.parent === null);
   return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));
 }
 
-// Raw, this character stands for bytes that are no UTF-8.
+// Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8.
 const escaped = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');
 
-/** The run in the text of a trace file, or one sentence. Bounded in time and memory by the bounds on the text. */
+/** Parses a trace file. The limits on the text bound the time and memory used. */
 export function readTrace(text: string): Result<TraceFile> {
   const reader = new TraceReader();
   const read = readLines(text, (line, number) => reader.take(line, number));

@@ -1,4 +1,4 @@
-// The forms of a trace file's lines in the version of today, and of the header, which is checked in pieces so that each refusal names its field.
+// Schemas for the lines of the current trace file version. The header is validated in parts so that errors name the exact field.
 import * as v from 'valibot';
 import { ok, type Result } from '../../base/result.ts';
 import type { Config } from '../sim/config.ts';
@@ -33,7 +33,7 @@ export interface TraceHeader extends Omit<v.InferOutput<typeof headerForm>, 'con
   readonly config: Config;
 }
 
-/** The header, its seed put where the engine has it: in the configuration. */
+/** Validates the header line and moves the seed into the configuration, where the engine expects it. */
 export function checkHeader(line: JsonObject, where: string): Result<TraceHeader> {
   const header = check(headerForm, where, line);
   if (!header.ok) return header;

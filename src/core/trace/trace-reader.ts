@@ -1,5 +1,5 @@
-// The lines of a trace file, taken one after another and put together (docs/reference/trace-format.md). Each must have its form (schema.ts) and fit what came
-// before: branches after their parents, inputs and digests in order and within their branch, the end line last and true.
+// Assembles a run from trace file lines (docs/reference/trace-format.md). Each line must match its schema and the preceding lines: branches
+// follow their parents, inputs and digests are ordered and within their branch, and the end line is last with a correct count.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { grouped } from '../../base/units.ts';
 import { ABOUT_LIMITS, type Bookmark } from '../history/about.ts';
@@ -16,7 +16,7 @@ import { bookmarkLine, checkHeader, digestLine, diskLine, endLine, type TraceHea
 import { upgraded } from './upgrade.ts';
 import { ENGINE_VERSION, FILE_VERSION, MAX_UNCONFIRMED, TRACE_FORMAT, type DigestAt, type TraceFile } from './version.ts';
 
-/** A branch while it is read. */
+/** A branch that is still being parsed. */
 interface OpenBranch {
   readonly branch: RunBranch;
   readonly journal: JournalEntry[];
@@ -24,7 +24,7 @@ interface OpenBranch {
   readonly bookmarks: Bookmark[];
 }
 
-/** One reading. Takes every line in turn, then `finish` gives the file. */
+/** Parses one file. Call `readLine` for each line, then `finish`. */
 export class TraceReader {
   private header: TraceHeader | null = null;
   private version = FILE_VERSION;
@@ -65,7 +65,7 @@ export class TraceReader {
     }
   }
 
-  /** After the last line. */
+  /** Runs the whole-file checks and returns the result. */
   finish(lines: number): Result<TraceFile> {
     if (this.header === null) return refuse('The file is empty; expected a trace of Synod.');
     if (this.current === null)
@@ -181,7 +181,7 @@ export class TraceReader {
     if (++this.bookmarks > ABOUT_LIMITS.bookmarks)
       return refuse(`${where}: found more than ${ABOUT_LIMITS.bookmarks} bookmarks; expected at most that many.`);
     const { branch, bookmarks } = b.value;
-    const first = branch.parent === null ? 0 : branch.forkEvent + 1; // the moment of the fork is the parent's
+    const first = branch.parent === null ? 0 : branch.forkEvent + 1; // The fork point belongs to the parent branch.
     if (bookmark.event < first || bookmark.event > branch.tip)
       return refuse(
         `${where}: found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`,
@@ -255,7 +255,7 @@ export class TraceReader {
   }
 }
 
-// What no digest confirms must not be endless: whoever opens the file executes it.
+// Limits the number of events without a digest, because opening a file replays them.
 function gapIn({ branch, digests }: OpenBranch, event: number): string | null {
   const from = digests.at(-1)?.event ?? branch.forkEvent;
   if (event - from <= MAX_UNCONFIRMED) return null;

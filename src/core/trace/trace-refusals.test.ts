@@ -1,4 +1,4 @@
-// Files that are refused: hostile, damaged or foreign ones. Each with one sentence that names the line, what was found and what was expected.
+// Each invalid file must be rejected with one sentence that names the line and the found and expected values.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sessionOf } from '../../protocols/common/entry.ts';
@@ -14,13 +14,13 @@ const refusal = (text: string): string => {
 const TEXT = writeTrace(sample.run, sample.digests);
 const LINES = TEXT.trimEnd().split('\n');
 const without = (i: number): string => `${LINES.filter((_, k) => k !== i).join('\n')}\n`;
-/** As a file has it. */
+/** Serializes a line as `writeTrace` does. */
 const written = (line: object): string => JSON.stringify(line).replaceAll('\ufffd', '\\ufffd');
 const changed = (i: number, change: (line: Record<string, unknown>) => object): string =>
   `${LINES.map((l, k) => (k === i ? written(change(JSON.parse(l) as Record<string, unknown>)) : l)).join('\n')}\n`;
 const lineOf = (type: string): number => LINES.findIndex((l) => l.includes(`"type":"${type}"`));
 
-describe('a file that is refused', () => {
+describe('an invalid trace file', () => {
   it.each<[string, string, RegExp]>([
     ['empty', '', /^The file is empty; expected a trace of Synod\.$/],
     ['a picture', '\u0089PNG\r\n\u001a\n\u0000\u0000', /^Line 1: found “PNG”; expected a JSON object\.$/],
@@ -193,7 +193,7 @@ describe('a file that is refused', () => {
     expect(refusal(text)).toMatch(sentence);
   });
 
-  it('has disks whose sessions leave no room for new ones', () => {
+  it('is rejected if its disks leave no free session IDs', () => {
     const command = { session: sessionOf(101, 2_000_000), sequence: 1, operation: { op: 'get', key: 'x' } };
     const vote = { ballot: { round: 1, node: 1 }, slot: 1, entry: { type: 'commands', commands: [command] }, commitIndex: 0 };
     const [header, ...rest] = LINES;
@@ -209,19 +209,19 @@ describe('a file that is refused', () => {
     );
   });
 
-  it('leaves nothing behind: no name reaches an object’s prototype', () => {
+  it('cannot pollute the object prototype', () => {
     readTrace(LINES.map((l) => l.replace('{', '{"__proto__":{"polluted":true},')).join('\n'));
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
   });
 
-  it('never throws, and says one bounded sentence, whatever was done to the text', () => {
+  it('never throws and yields a bounded error message for random corruption', () => {
     const act = fc.record({ at: fc.nat(TEXT.length), take: fc.nat(40), put: fc.string({ unit: 'binary', maxLength: 12 }) });
     fc.assert(
       fc.property(fc.array(act, { minLength: 1, maxLength: 4 }), (acts) => {
         const text = acts.reduce((t, { at, take, put: insert }) => t.slice(0, at) + insert + t.slice(at + take), TEXT);
         const read = readTrace(text);
         if (read.ok) return;
-        // The place and what was found take 120 characters each at most, what was expected 400.
+        // The path and the found value take at most 120 characters each, and the expected value 400.
         expect(read.error.length).toBeLessThan(700);
         expect(read.error).toMatch(/\.$/);
         expect(read.error).not.toMatch(/[\u0000-\u001f]/);

@@ -1,17 +1,17 @@
-// Older trace files read as those of today: one step from each version to the next, line by line, in order. A step knows the syntax of its own
-// version and refuses what only a later one has; whether the rest is right is for the reader of today's lines.
+// Upgrades older trace files line by line, one version at a time. Each step rejects features that its source version did not have. All
+// other validation is left to the current reader.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import type { Config } from '../sim/config.ts';
 import { FIELDS } from '../sim/fields.ts';
 import type { JsonObject } from './read-lines.ts';
 
-/** `number`: of the line, from 1. The first line is the header. */
+/** Upgrades a line by one version. `number` is the 1-based line number; line 1 is the header. */
 type Step = (line: JsonObject, number: number) => Result<JsonObject>;
 
-/** From version 1 on; the first leads to version 2. */
+/** `STEPS[0]` upgrades version 1 to version 2, and so on. */
 const STEPS: readonly Step[] = [toVersion2, toVersion3, toVersion4];
 
-/** The line as today's version has it. Requires 1 ≤ version ≤ FILE_VERSION. */
+/** Upgrades a line to the current version. Requires `1 <= version <= TRACE_FILE_VERSION`. */
 export function upgraded(version: number, line: JsonObject, number: number): Result<JsonObject> {
   let now = line;
   for (const step of STEPS.slice(version - 1)) {
@@ -22,7 +22,7 @@ export function upgraded(version: number, line: JsonObject, number: number): Res
   return ok(now);
 }
 
-// Version 2 has an author, notes, bookmarks, and the seed beside the configuration.
+// Version 2 adds the author, notes and bookmarks, and moves the seed out of the configuration.
 function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
   if (number > 1)
     return line['type'] === 'bookmark'
@@ -36,7 +36,7 @@ function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
   return ok({ ...line, version: 2, author: '', notes: '', seed, config: rest });
 }
 
-// Version 3 knows messages that wait to be delivered.
+// Version 3 adds held messages and manual delivery.
 function toVersion3(line: JsonObject, number: number): Result<JsonObject> {
   if (number === 1)
     return isObject(line['config']) && Object.hasOwn(line['config'], 'byHand')
@@ -49,12 +49,13 @@ function toVersion3(line: JsonObject, number: number): Result<JsonObject> {
     : ok(line);
 }
 
-// Version 4 has more settings, transfers of leadership, changes of members that are given up, and bookmarks with a question.
+// Values of the settings added in version 4 that reproduce version 3 behavior. Version 4 also adds leadership transfers, canceled
+// reconfigurations and bookmark questions.
 const BEFORE_4: JsonObject = Object.fromEntries(
   Object.entries(FIELDS).flatMap(([name, { added, initial }]) => (added?.version === 4 ? [[name, added.before ?? initial]] : [])),
 );
 
-/** A frame of engine 3 lacks the newer settings. For calculations they get the values that describe that engine. */
+/** Fills in the settings that an engine 3 configuration lacks, with values that match that engine's behavior. */
 export const withAllSettings = (config: Config): Config => ({ ...BEFORE_4, ...config });
 
 function toVersion4(line: JsonObject, number: number): Result<JsonObject> {

@@ -1,9 +1,8 @@
-// What a node's card says and how it is divided: words, tones, and the measures that the stage and the exported pictures share.
-// Lengths are in units, the height of the card's small text; nothing here draws.
+// Text, tones and dimensions of a node card, shared by the stage and exported images. Lengths are in units of the card's small text height.
 import { termsOf } from '../sim/terms.ts';
 import type { DiskFrame, FlightShape, HeldFrame, NodeFrame } from './frame.ts';
 
-/** Where things stand on a card. A cell of no height: the log is left out, and the line below it. */
+/** Card layout for each detail level. A `cell` height of 0 omits the log cells and the line below them. */
 export const CARD_MEASURES = {
   full: { pad: 1.05, name: 2.12, chip: 0.78, cells: 3.05, cell: 1.4, bar: 5.05, barHeight: 0.5, status: 6.78, big: 1.34 },
   medium: { pad: 0.85, name: 1.86, chip: 0.55, cells: 2.55, cell: 1.2, bar: 4.15, barHeight: 0.42, status: 5.82, big: 1.24 },
@@ -11,15 +10,15 @@ export const CARD_MEASURES = {
   least: { pad: 0.45, name: 1.28, chip: 1.66, cells: 0, cell: 0, bar: 3.47, barHeight: 0.2, status: 3.8, big: 1.1 },
 } as const;
 
-/** Where the bar over a paused node’s card has its middle: in the place of its last line, so that log and disk stay in sight. */
+/** Vertical center of the "paused" bar. The bar covers the card's last line so that the log and disk stay visible. */
 export const PAUSED_AT = { full: 6.45, medium: 5.45, small: 3.9, least: 3.8 } as const;
 export const PAUSED_HEIGHT = 1.6;
-/** The time-out runs down on the lower edge of the card. */
+/** Height of the election timeout bar on the card's bottom edge. */
 export const TIMEOUT_HEIGHT = 0.2;
 
 export type Tone = 'plain' | 'strong' | 'warn' | 'bad';
 
-/** Its part, beside its name. */
+/** Returns the role or status label shown next to the node's name. */
 export function roleWords(n: NodeFrame): string {
   if (n.status === 'crashed') return 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'disk full' : 'damaged';
@@ -28,11 +27,11 @@ export function roleWords(n: NodeFrame): string {
   return n.witness === true ? 'witness' : n.role;
 }
 
-/** The line at the foot of a card: what its disk does, or what is more than that. */
+/** Returns the status line at the bottom of a card: the disk state, unless the node has a more important status. */
 export function statusWords(n: NodeFrame, cutOff: boolean, brief: boolean): readonly [string, Tone] {
   const pending = n.disk.written - n.disk.synced;
   if (n.status === 'crashed') {
-    // A card without room for the word in its heading has it here.
+    // A compact card has no room for "crashed" in its header, so the status line shows it.
     if (n.disk.lost === 0) return [brief ? 'crashed' : 'lost nothing', 'plain'];
     return [brief ? `crashed, lost ${n.disk.lost}` : `lost ${n.disk.lost} unsynced`, 'bad'];
   }
@@ -44,7 +43,7 @@ export function statusWords(n: NodeFrame, cutOff: boolean, brief: boolean): read
   return pending > 0 ? [`${pending} written`, 'plain'] : ['synced', 'plain'];
 }
 
-/** Whether the line has room, and reason, to say how far the node has applied. */
+/** Whether the status line should also show the node's applied index. */
 export const saysApplied = (n: NodeFrame, tone: Tone, brief: boolean): boolean =>
   n.witness !== true && n.status !== 'crashed' && n.status !== 'damaged' && tone !== 'strong' && (!brief || tone === 'plain');
 
@@ -52,14 +51,14 @@ export const saysApplied = (n: NodeFrame, tone: Tone, brief: boolean): boolean =
 export const canStartElection = ({ membership = 'member', witness }: Pick<NodeFrame, 'membership' | 'witness'>): boolean =>
   membership === 'member' && witness !== true;
 
-/** All its links to other nodes are cut. */
+/** Whether all links from this node to other nodes are cut. */
 export const isCutOff = (n: NodeFrame, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
 
-/** The bar shows the end of the log: so many synced rows, and all that are not. */
+/** The disk bar shows the tail of the log: up to this many synced rows, plus all unsynced rows. */
 const SYNCED_SHOWN = 16;
 const ROWS_SHOWN = 20;
 
-/** The parts of a disk's bar, as shares of its width. */
+/** Returns the segments of the disk bar as fractions of its width. */
 export function diskShares({ synced, written, sync }: DiskFrame): {
   readonly solid: number;
   readonly written: number;
@@ -70,7 +69,7 @@ export function diskShares({ synced, written, sync }: DiskFrame): {
   return { solid: solid / rows, written: (written - synced) / rows, covered: sync === null ? 0 : (sync.covers - synced) / rows };
 }
 
-/** Messages held by a disk that are drawn one by one. */
+/** Maximum number of messages awaiting a disk sync that are drawn individually. */
 export const HELD_SHOWN = 3;
 const LONGEST_LABEL = 13;
 

@@ -1,4 +1,4 @@
-// The cells of the log, as every protocol makes them.
+// Log cell constructors shared by all protocols.
 import { printEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { CellFrame } from './frame.ts';
 import { commandOf } from './words.ts';

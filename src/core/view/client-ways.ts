@@ -1,11 +1,11 @@
-// The ways of what clients send and are sent. Clients stand one below another at the edge of the picture: no way may seem to be another one's.
+// Routes messages to and from clients. Clients are stacked at the edge of the stage, so each path must clearly belong to one client.
 import { coverIn, edgeOf, gapBetween, grown, type Ground, type Path, type Point } from './ground.ts';
 import type { Box } from './layout.ts';
 
-/** Where a client's way may turn: between its ends, as shares, or beyond them, in sizes of a node's card. */
+/** Candidate control points: fractions between the endpoints, and overshoots beyond them in node card sizes. */
 const TURNS = [0, 0.15, 0.3, 0.5, 0.7, 0.85, 1] as const;
 const BEYOND = [0.3, 0.6, 1, 1.6, 2.4] as const;
-/** Right, left, down, up. */
+/** Unit vectors: right, left, down, up. */
 const SIDES = [
   [1, 0],
   [-1, 0],
@@ -15,7 +15,10 @@ const SIDES = [
 
 export const isOfClient = (from: Box, to: Box, { clients }: Ground): boolean => clients.includes(from) || clients.includes(to);
 
-/** From the middle of a side of the client's card, with a turn where it is clear of all others: the least detour from a way that bends by `share`. */
+/**
+ * Routes a path from the midpoint of a side of the client card. Picks the least obstructed curve, then the curve closest to an arc that
+ * bends by `share`.
+ */
 export function pathOfClient(from: Box, to: Box, share: number, ground: Ground): Path {
   const asks = ground.clients.includes(from);
   const [client, node] = asks ? [from, to] : [to, from];
@@ -24,7 +27,7 @@ export function pathOfClient(from: Box, to: Box, share: number, ground: Ground):
   const [edge, cover] = [grown(node, gap), coverIn(from, to, ground)];
   let best = { way: { x0: client.x, y0: client.y, cx: node.x, cy: node.y, x1: node.x, y1: node.y }, covered: Infinity, detour: Infinity };
   const others = ground.boxes.filter((b) => b !== client && b !== node);
-  // Likely ones first: then few others need a look.
+  // Try likely candidates first so that most of the rest can be skipped.
   for (const { x: x0, y: y0, away } of sidesOf(client, node, gap, others))
     for (const cx of turnsOf(x0, node.x, node.w, wished.x))
       for (const cy of turnsOf(y0, node.y, node.h, wished.y)) {
@@ -39,7 +42,7 @@ export function pathOfClient(from: Box, to: Box, share: number, ground: Ground):
   return asks ? best.way : { x0: x1, y0: y1, cx, cy, x1: x0, y1: y0 };
 }
 
-/** The middle between two cards, moved to the left of the way by a share of its length. */
+/** Returns the midpoint between two cards, offset to the left by `share` of their distance. */
 const pointAside = (from: Box, to: Box, share: number): Point => ({
   x: (from.x + to.x) / 2 + (to.y - from.y) * share,
   y: (from.y + to.y) / 2 - (to.x - from.x) * share,
@@ -51,7 +54,9 @@ const turnsOf = (from: number, to: number, size: number, wished: number): readon
     ...BEYOND.flatMap((sizes) => [Math.min(from, to) - sizes * size, Math.max(from, to) + sizes * size]),
   ].sort((a, b) => Math.abs(a - wished) - Math.abs(b - wished));
 
-/** Where ways may leave a client's card: in the middle of each side, half-way to a card that is near there. The nearest to the node first. */
+/**
+ * Returns the exit points of a client card, nearest to the node first. Each is centered on a side, at most halfway to a neighboring card.
+ */
 function sidesOf(client: Box, node: Box, gap: number, others: readonly Box[]): readonly (Point & { readonly away: number })[] {
   const sides = SIDES.map(([dx, dy]) => {
     const reach = (b: Box): number => (b.w * Math.abs(dx) + b.h * Math.abs(dy)) / 2;

@@ -1,4 +1,4 @@
-// What frames say beside role, ballot and disk: folded slots, checkpoints, members, leases, clocks, full disks, and what is waited for.
+// Tests the optional frame fields: folded slots, checkpoints, members, leases, clocks, full disks and wait reasons.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
@@ -24,7 +24,7 @@ const says = (f: Frame, text: RegExp): boolean => f.nodes.some((n) => text.test(
 const node = (f: Frame, id: number): NodeFrame => f.nodes[id - 1]!;
 
 describe('checkpoints', () => {
-  it('what they cover is folded, at each node that has cut its log, and in fact where nobody holds a row', () => {
+  it('folds covered slots on each node that truncated its log, and in the ground truth once no node has them', () => {
     const w = world({ checkpointEvery: 10, serialiseMicrosPerKib: 20_000 });
     const taken = until(w, (_, f) => f.nodes.some((n) => n.checkpoint!.taking?.until !== null && n.checkpoint!.taking !== null));
     const { taking } = taken.nodes.find((n) => n.checkpoint!.taking !== null)!.checkpoint!;
@@ -41,7 +41,7 @@ describe('checkpoints', () => {
     expect(slotDetail(w, 3).lines[0]).toMatch(/^Slot 3 lies under a checkpoint/);
   });
 
-  it('messages of checkpoints are catch-up squares, with size and content', () => {
+  it('shows checkpoint messages as catch-up squares with size and content', () => {
     const w = world({ checkpointEvery: 8, nodes: 3, bandwidthKibPerSecond: 8 });
     act(w, { kind: 'crash', node: 3 });
     until(w, (_, f) => node(f, 1).logFloor! >= 16 || node(f, 2).logFloor! >= 16);
@@ -56,7 +56,7 @@ describe('checkpoints', () => {
 });
 
 describe('members', () => {
-  it('a newcomer is a learner, then a member; the quorum in fact is one of those who govern; who is removed says so', () => {
+  it('shows a new node as a learner, then as a member, and marks a removed node', () => {
     const w = world({ nodes: 3, window: 2, alpha: 2 });
     until(w, (_, f) => f.leader !== null && f.log.commitIndex > 3);
     act(w, { kind: 'add-node' });
@@ -77,7 +77,7 @@ describe('members', () => {
     until(w, (_, g) => node(g, 5).membership === 'removed');
   });
 
-  it('a newcomer that knows its configuration before that governs is not taken for one that was removed', () => {
+  it('does not show a new node as removed before its configuration takes effect', () => {
     const w = world({ nodes: 3, window: 6, alpha: 6, clients: 1, thinkMicros: 100_000 });
     until(w, (_, f) => f.leader !== null && f.log.commitIndex > 2);
     act(w, { kind: 'add-node' });
@@ -87,7 +87,7 @@ describe('members', () => {
     until(w, (_, f) => f.members?.includes(4) === true);
   });
 
-  it('says what a change waits for', () => {
+  it('describes why a membership change is waiting', () => {
     const w = world({ nodes: 3, clients: 6, thinkMicros: 0 });
     until(w, (_, f) => f.leader !== null && f.log.commitIndex > 20);
     act(w, { kind: 'add-node' });
@@ -98,7 +98,7 @@ describe('members', () => {
 });
 
 describe('leases and clocks', () => {
-  it('a leader’s lease runs out in true time; acceptors are bound longer; clocks are told in words', () => {
+  it('reports lease expiry in true time, bound acceptors and clock offsets', () => {
     const w = world({
       leaseMicros: 150_000,
       followerLeaseMicros: 40_000,
@@ -123,7 +123,7 @@ describe('leases and clocks', () => {
 });
 
 describe('disks and processors', () => {
-  it('a full disk, a failed battery, a busy processor', () => {
+  it('reports a full disk, a failed battery and a busy processor', () => {
     const w = world({ battery: true, receiveMicros: 4_000, clients: 8, thinkMicros: 0 });
     expect(node(look(w), 1).disk).toMatchObject({ battery: 'works' });
     act(w, { kind: 'battery-failure', node: 1 });
@@ -136,7 +136,7 @@ describe('disks and processors', () => {
     expect(f.nodes.some((n) => n.processor!.waiting > 0 && n.processor!.busyUntil > f.at)).toBe(true);
   });
 
-  it('a batch that fills', () => {
+  it('reports a partially filled batch', () => {
     const w = world({ batchSize: 8, batchMicros: 30_000, clients: 6 });
     until(w, (_, f) => says(f, /^Collects a batch: \d of 8 commands so far\.$/));
   });

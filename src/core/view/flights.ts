@@ -1,5 +1,4 @@
-// What the stage and the exported pictures share about messages under way: sizes, what their ways keep clear of, where labels may not stand,
-// and messages as flows where there are too many to be told apart. Draws nothing.
+// Layout of in-flight messages, shared by the stage and exported images: sizes, obstacles for paths and labels, and aggregation into flows.
 import type { Address } from '../../base/units.ts';
 import type { FlightFrame, Frame } from './frame.ts';
 import type { Ground, Point } from './ground.ts';
@@ -7,29 +6,28 @@ import type { Rect } from './label-places.ts';
 import type { Box, StageLayout } from './layout.ts';
 import { tagsOf } from './tags.ts';
 
-/** Half a message's size, in units of small text. A checkpoint is more than a message: it is larger, and fills as it comes over. */
+/** Radius of a message shape, in small-text units. A checkpoint transfer is drawn larger and fills as it progresses. */
 export const FLIGHT_SIZE = 0.68;
 export const TRANSFER_SIZE = 1.15;
 const END_GAP = 0.95;
-/** More messages than this cannot be told apart. */
+/** Above this count, individual messages cannot be distinguished and are drawn as flows. */
 export const TOLD_APART = 60;
-/** How far flows bend. */
+/** Curvature of a flow's arc. */
 export const FLOW_BEND = 0.11;
 
-/** Messages are as large as small text, a little more where cards are larger. */
+/** Size unit for messages, in pixels: the small text height, slightly more on large cards. */
 export const textUnit = ({ unit, text }: Pick<StageLayout, 'unit' | 'text'>): number => Math.max(10.5, Math.min(unit, Math.max(22, text)));
 
-/** A message is pointed at, and this node or client neither sent it nor gets it. */
+/** Whether a message is hovered and this node or client is neither its sender nor its receiver. */
 export const isAside = (pointed: Pick<FlightFrame, 'from' | 'to'> | null, address: Address): boolean =>
   pointed !== null && pointed.from !== address && pointed.to !== address;
 
-/** In the order in which they arrive. */
 export const arrivalOrder = <T extends Pick<FlightFrame, 'id' | 'arrivesAt'>>(flights: readonly T[]): readonly T[] =>
   [...flights].sort((a, b) => a.arrivesAt - b.arrivesAt || a.id - b.id);
 
 const GROUNDS = new WeakMap<StageLayout, Ground>();
 
-/** Ways end where a message beside a card does not touch it. One layout has one ground, which keeps what was found on it. */
+/** Returns the routing area of a layout. Memoized per layout, because paths are cached per routing area. */
 export function groundOf(layout: StageLayout): Ground {
   const ground = GROUNDS.get(layout) ?? {
     width: layout.width,
@@ -43,16 +41,16 @@ export function groundOf(layout: StageLayout): Ground {
   return ground;
 }
 
-/** Where on a link that is cut its bar stands: in the middle where both ways are cut, nearer to the receiver where one way is. */
+/** Position of the bar on a cut link: the midpoint for a two-way cut, closer to the receiver for a one-way cut. */
 export function barPlace(from: Box, to: Box, oneWay: boolean): Point {
   const at = oneWay ? 0.56 : 0.5;
   return { x: from.x + (to.x - from.x) * at, y: from.y + (to.y - from.y) * at };
 }
 
-/** What a disk holds back hangs so far below its card, in units: close by, or beyond where messages begin that leave for a card below. */
+/** Offset of held messages below their card, in units: close to the card, or past the start of paths to lower cards. */
 const HELD_NEAR = 1.5;
 const HELD_FAR = 3.4;
-/** On the edge of a card that has another close below. */
+/** Offset that puts held messages on the card's edge when another card is directly below. */
 const HELD_ON_EDGE = 0.75;
 
 export function heldDrop(box: Box, { nodes, unit }: StageLayout): number {
@@ -65,7 +63,7 @@ export function heldDrop(box: Box, { nodes, unit }: StageLayout): number {
   return below.length > 0 && room ? HELD_FAR : HELD_NEAR;
 }
 
-/** Below a card may hang what its disk holds back, above it stand its tags, and across a link that is cut stands a bar. */
+/** Returns the areas that labels must avoid: held messages below cards, tags above cards, and bars on cut links. */
 export function hangingRects(frame: Frame, layout: StageLayout): Rect[] {
   return [...besideCards(frame, layout), ...barRects(frame, layout)];
 }
@@ -95,12 +93,12 @@ function besideCards(frame: Frame, layout: StageLayout): Rect[] {
   });
 }
 
-/** All messages under way in one direction of one link. */
+/** All in-flight messages in one direction of one link. */
 export interface Flow {
   readonly from: number;
   readonly to: number;
   count: number;
-  /** Whose colour they have: the first with a ballot. */
+  /** The first message with a ballot. Determines the flow's color. */
   first: FlightFrame;
 }
 
@@ -118,5 +116,5 @@ export function flowsOf(flights: readonly FlightFrame[]): Flow[] {
   return [...flows.values()];
 }
 
-/** How wide a flow of so many is drawn. */
+/** Stroke width for a flow of `count` messages. */
 export const flowWidth = (count: number): number => Math.min(7, 1 + count * 0.8);

@@ -1,5 +1,5 @@
-// One moment of a world as pictures need it: plain data, small, made by `projectFrame` in the worker, read by painters and panels.
-// The picture between two events is a function of (frame, virtual time): a frame holds from `at` until `nextAt`.
+// A frame is a small, plain-data view of a world after one event. `projectFrame` builds it in the worker; renderers and panels read it.
+// A frame is valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { Figures } from '../metrics/figures.ts';
 import type { Beside } from '../metrics/take-over.ts';
@@ -8,7 +8,7 @@ import type { Config, ProtocolName } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { CrashCost } from '../metrics/crash-cost.ts';
 
-/** A ballot as pictures need it: `node` gives the colour, `text` is always shown with it. */
+/** A ballot for display. `node` determines the color, and `text` is always shown with the color. */
 export interface BallotFrame {
   readonly round: number;
   readonly node: NodeId;
@@ -19,38 +19,41 @@ export type NodeStatus = 'up' | 'crashed' | 'paused' | 'damaged';
 export type Role = 'follower' | 'candidate' | 'leader';
 
 export interface CheckpointFrame {
-  /** The newest durable one: its last slot (0: none) and its size. */
+  /** Last slot (0 if none) and size of the newest durable checkpoint. */
   readonly index: Slot;
   readonly bytes: number;
-  /** One that is being serialised (until when) or written (`until` null), or that another node sent (`from`). */
+  /** The checkpoint in progress. `until` is the time serialization ends, or null while the checkpoint is being written. */
   readonly taking: { readonly index: Slot; readonly bytes: number; readonly setAt: Micros; readonly until: Micros | null } | null;
-  /** The node whose checkpoint it is installing, or 0. */
+  /** Sender of the checkpoint being installed, or 0. */
   readonly installingFrom: Address;
 }
 
-/** Leases (Q3, Q4) in true time, as far as this node's clock says. */
+/** A lease (Q3, Q4) as this node sees it, with its expiry converted from the node's clock to true time. */
 export interface LeaseFrame {
-  /** leader, follower: it may answer reads alone. bound: it refuses other candidates. holder: a follower whose lease this leader counts. */
+  /**
+   * `leader`, `follower`: the node may serve reads locally. `bound`: the node rejects other candidates. `holder`: this leader tracks a
+   * follower's lease.
+   */
   readonly what: 'leader' | 'follower' | 'bound' | 'holder';
-  /** Whose lease it is: itself, the leader that it is bound to (0: anybody's, after a restart), the holder. */
+  /** Lease owner: this node, the leader it is bound to (0 if unknown after a restart), or the holding follower. */
   readonly node: NodeId;
   readonly until: Micros;
 }
 
 export interface DiskFrame {
-  /** Writes fail. */
+  /** The disk is full, so writes fail. */
   readonly full?: boolean;
-  /** Battery-backed: what is written is safe, or is no more. */
+  /** State of a battery-backed write cache. Cached writes are durable only while the battery works. */
   readonly battery?: 'works' | 'failed';
-  /** Rows that are durable, and rows in all (the rest is in the write cache). */
+  /** `synced` counts durable rows and `written` counts all rows. The difference is in the write cache. */
   readonly synced: number;
   readonly written: number;
-  /** The sync under way: covers rows up to the `covers`-th, from `began` to `dueAt`. */
+  /** The sync in progress. It covers the first `covers` rows and runs from `began` to `dueAt`. */
   readonly sync: { readonly covers: number; readonly began: Micros; readonly dueAt: Micros } | null;
-  /** Messages that wait for a sync, oldest first (at most 12 listed; `heldCount` counts all). */
+  /** Messages waiting for a sync, oldest first. At most 12 are listed; `heldCount` is the total. */
   readonly held: readonly HeldFrame[];
   readonly heldCount: number;
-  /** What the last crash took: rows lost, until the node is back. */
+  /** Rows lost in the last crash. Reported until the node restarts. */
   readonly lost: number;
   readonly syncMicros: Micros;
 }
@@ -63,52 +66,52 @@ export interface HeldFrame {
 }
 
 export interface NodeFrame {
-  /** Whose words tell of it; absent in frames of engine 3. */
+  /** Selects the terminology used to describe the node. Absent in engine 3 frames. */
   readonly protocol?: ProtocolName;
   readonly id: NodeId;
-  /** `West US`; absent in a world without regions. */
+  /** Region name, such as `West US`. Absent in a world without regions. */
   readonly region?: string;
   readonly status: NodeStatus;
   readonly role: Role;
-  /** The ballot that it leads or stands in; otherwise the one that it has promised. */
+  /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
   readonly ballot: BallotFrame | null;
   readonly promised: BallotFrame | null;
-  /** Whom it believes to lead, 0 = nobody. */
+  /** The leader according to this node, or 0 if it knows none. */
   readonly leader: NodeId;
   readonly commitIndex: Slot;
   readonly appliedIndex: Slot;
   readonly disk: DiskFrame;
-  /** A candidate's promises so far. */
+  /** Promises received so far by a candidate. */
   readonly promises: { readonly from: readonly NodeId[]; readonly needed: number } | null;
-  /** When its election time-out (or its candidacy's end) fires, if nothing happens before; and when it was set. */
+  /** When the election or candidacy timer was set and when it will fire. */
   readonly timeout: { readonly setAt: Micros; readonly dueAt: Micros } | null;
-  /** Requests that wait here for room or for a leader. */
+  /** Number of requests waiting for window capacity or for a leader. */
   readonly queued: number;
-  /** One sentence: what it waits for now; empty when for nothing. */
+  /** One sentence that describes why the node is waiting, or empty if it is not. */
   readonly waitsFor: string;
-  /** M5, A4: by its own account; a learner is not a member yet. */
+  /** M5, A4: membership according to the node itself. A learner is not yet a member. */
   readonly membership?: 'member' | 'learner' | 'removed';
-  /** W1: it votes, and has no state. */
+  /** W1: the node votes but has no state machine. */
   readonly witness?: true;
-  /** The members have changed without it, and it has not heard of that: by its own account it is a member still. */
+  /** The node was removed from the configuration but has not learned that yet. */
   readonly unaware?: true;
-  /** The leader: what a change of members waits for, one sentence; '' where none is under way. */
+  /** Leader only: one sentence that describes why the membership change is waiting, or '' if none is in progress. */
   readonly change?: string;
   readonly checkpoint?: CheckpointFrame;
-  /** Every slot up to here is covered by its checkpoint and cut from its log. */
+  /** All slots up to this slot are covered by the node's checkpoint and truncated from its log. */
   readonly logFloor?: Slot;
   readonly leases?: readonly LeaseFrame[];
-  /** Its processor: until when it is busy, and what waits for it. */
+  /** When the node's processor becomes idle, and the length of its queue. */
   readonly processor?: { readonly busyUntil: Micros; readonly waiting: number };
-  /** Until when its network card has something to send; absent: it has no limit. */
+  /** When the network card finishes sending its queue. Absent if bandwidth is unlimited. */
   readonly cardBusyUntil?: Micros;
-  /** What its clock shows beside true time: `+1.2 ms`; '' where clocks are true. */
+  /** Offset of the node's clock from true time, such as `+1.2 ms`. Empty if clocks are exact. */
   readonly clock?: string;
-  /** Links from this node that are cut. */
+  /** Destinations of the cut links from this node. */
   readonly cutTo: readonly NodeId[];
 }
 
-/** phase1: diamond · phase2: circle · client: pill · catch-up: square · heartbeat: dot. */
+/** Message category, which selects the shape: phase1 is a diamond, phase2 a circle, client a pill, catch-up a square, heartbeat a dot. */
 export type FlightShape = 'phase1' | 'phase2' | 'client' | 'catch-up' | 'heartbeat';
 
 export interface FlightFrame {
@@ -117,27 +120,27 @@ export interface FlightFrame {
   readonly to: Address;
   readonly type: string;
   readonly shape: FlightShape;
-  /** Questions are hollow and dashed, answers filled and solid; they bend to different sides. */
+  /** True for a response. Requests are drawn hollow and dashed, responses filled and solid, and they curve to opposite sides. */
   readonly answer: boolean;
-  /** Whose colour; null: no ballot (client traffic, catch-up). */
+  /** Determines the message's color. Null for client and catch-up messages. */
   readonly ballot: BallotFrame | null;
-  /** Short: `Accept 14 ∅`, `Promise`, `x=4`. */
+  /** Short label, such as `Accept 14 ∅`, `Promise` or `x=4`. */
   readonly label: string;
   readonly sentAt: Micros;
-  /** When it arrives, or would arrive. The position on the path at t is (t − sentAt) / (arrivesAt − sentAt). */
+  /** Scheduled arrival time, even for a lost message. Progress along the path at time t is (t - sentAt) / (arrivesAt - sentAt). */
   readonly arrivesAt: Micros;
-  /** Where it is lost on the way: when. Its picture fades towards that moment. */
+  /** Time at which the message is lost, if it is. The shape fades out until then. */
   readonly lostAt?: Micros;
-  /** It waits at its receiver until it is delivered, behind so many others of the same way. */
+  /** Set if the message is waiting at its receiver for delivery: the number of messages ahead of it on the same link. */
   readonly waits?: number;
   readonly duplicate: boolean;
-  /** The fields in words, for the inspector: [name, value]. */
+  /** Formatted [name, value] pairs for the inspector. */
   readonly fields: readonly (readonly [string, string])[];
-  /** The command it belongs to, for highlighting one command everywhere: `c1#7`, or ''. */
+  /** Related command, such as `c1#7`, or ''. Used to highlight a command in all panels. */
   readonly command: string;
-  /** The slot it is about, or 0. */
+  /** The slot that the message refers to, or 0. */
   readonly slot: Slot;
-  /** The event that sent it. */
+  /** The event that sent the message. */
   readonly sentBy?: EventNumber;
 }
 
@@ -146,75 +149,88 @@ export interface ClientFrame {
   readonly session: SessionId;
   readonly name: string;
   readonly state: 'idle' | 'waiting' | 'unknown';
-  /** The operation it waits for, or the last one: `x=4`. */
+  /** The pending or most recent operation, such as `x=4`. */
   readonly operation: string;
   readonly sequence: number;
   readonly attempt: number;
   readonly to: NodeId;
-  /** Since when it waits (first attempt). */
+  /** Time of the first attempt of the pending operation. */
   readonly since: Micros;
-  /** The last answer in words, or ''. */
+  /** Description of the last response, or ''. */
   readonly last: string;
   readonly acknowledged: number;
-  /** How its operation is, or was, answered, if it is a read. */
+  /** Read mode of the operation. Set only for reads. */
   readonly mode?: ReadMode;
 }
 
 /**
- * empty · written (vote in the write cache) · voted (vote synced) · chosen (known chosen) · applied · gap (not known chosen, with a chosen or
- * voted slot above it, at or below what this node has heard of) · folded (covered by its checkpoint, and cut from its log).
+ * State of one slot on one node.
+ * written: the vote is in the write cache.
+ * voted: the vote is synced.
+ * chosen: the node knows the chosen value.
+ * gap: not known to be chosen, but below a chosen or voted slot and within the slots the node has heard of.
+ * folded: covered by a checkpoint and truncated from the log.
  */
 export type CellState = 'empty' | 'written' | 'voted' | 'chosen' | 'applied' | 'gap' | 'folded';
 
 export interface CellFrame {
   readonly state: CellState;
-  /** Whose vote (colour and text); null where there is none. */
+  /** Ballot of the vote, or null if there is no vote. */
   readonly ballot: BallotFrame | null;
-  /** `x=4`, `∅`, or ''. */
+  /** Entry text, such as `x=4` or `∅`, or ''. */
   readonly text: string;
   readonly noop: boolean;
-  /** The command, as in FlightFrame. */
+  /** Related command, in the same format as `FlightFrame.command`. */
   readonly command: string;
 }
 
 export interface LogFrame {
-  /** The slots shown: `first` … `first + count − 1`. */
+  /** The visible slots are `first` to `first + count - 1`. */
   readonly first: Slot;
   readonly count: number;
-  /** What the synced votes on disks make chosen, whoever knows it: 'chosen' (a quorum), 'applied' (and applied by somebody), 'empty'. */
+  /**
+   * Ground truth from the synced votes on all disks, regardless of what any node knows: 'chosen' (a quorum voted), 'applied' (also applied
+   * by some node) or 'empty'.
+   */
   readonly truth: readonly CellFrame[];
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
-  /** Highest slot that anyone has heard of. */
+  /** Highest slot known to any node. */
   readonly last: Slot;
-  /** The leader's (or highest) commit index, and the end of its window. */
+  /** The leader's commit index (or the highest of any node) and the end of its window. */
   readonly commitIndex: Slot;
   readonly windowEnd: Slot;
-  /** Where the members change within the slots shown, or have changed: who governs from which slot on; the first for the slots before. */
+  /**
+   * Configurations and the slots at which they take effect; the first also covers earlier slots. Present only if membership changes in the
+   * visible slots or has changed.
+   */
   readonly members?: readonly { readonly from: Slot; readonly members: readonly NodeId[] }[];
-  /** Slots not known chosen by the leader below one that is. */
+  /** Slots that the leader does not know to be chosen, below a slot that it does. */
   readonly gaps: readonly Slot[];
-  /** Slots that some node lacks below one that it has heard of, in sight or not; rising. */
+  /** Slots that some node is missing below a slot it has heard of, in ascending order. Includes slots outside the visible range. */
   readonly lacking: readonly Slot[];
 }
 
-/** The few slots around the commit index, the same for all nodes: for the stage's cards, wherever the log grid looks. */
+/**
+ * The slots around the commit index that node cards show. The range is the same for all nodes and independent of the log grid's scroll
+ * position.
+ */
 export interface StripFrame {
   readonly first: Slot;
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
 }
 
-/** A slot in detail, on request. */
+/** Details of one slot, computed on request. */
 export interface SlotDetail {
   readonly slot: Slot;
-  /** Sentences: who voted for what in which ballot, what is chosen, why this value. */
+  /** Sentences that describe the votes in each ballot, the chosen value and the reason for that value. */
   readonly lines: readonly string[];
 }
 
 export interface CheckFrame {
-  /** `I1` … */
+  /** Invariant ID, such as `I1`. */
   readonly id: string;
   readonly title: string;
-  /** How often it was tried. */
+  /** Number of times the invariant was checked. */
   readonly tried: number;
 }
 
@@ -224,35 +240,35 @@ export interface CountersFrame {
   readonly phase2: number;
   readonly acknowledged: number;
   readonly elections: number;
-  /** Round trips of Phase 1 and of Phase 2 so far: elections started, and slots that a quorum’s votes made chosen. */
+  /** Round trips so far: elections started (Phase 1) and slots chosen by a quorum of votes (Phase 2). */
   readonly phase1Rounds?: number;
   readonly phase2Rounds?: number;
-  /** Commands in those slots: divide by this for messages and round trips per command. */
+  /** Number of commands in the chosen slots. Divisor for messages and round trips per command. */
   readonly commands?: number;
   readonly noops: number;
-  /** M2: for how long the last change of members paused commands; null or none: no change so far. */
+  /** M2: how long the last membership change paused commands. Null or absent if there was no change. */
   readonly pauseMicros?: Micros | null;
-  /** Of the newest answers since a setting was changed; null: too few. */
+  /** Statistics for the most recent responses since the last settings change. Null if there are too few. */
   readonly recent?: Figures | null;
-  /** The same for the time before that change, and when it was; null: none. */
+  /** Statistics for the period before the settings change at `changedAt`, or null if there are none. */
   readonly before?: Figures | null;
   readonly changedAt?: Micros;
   readonly beside?: Beside;
 }
 
 export interface Frame {
-  /** Events executed so far: the picture is just after event `event − 1`. */
+  /** Number of events executed. The frame shows the state just after event `event - 1`. */
   readonly event: EventNumber;
-  /** The time of that event, and of the next one (null: nothing is scheduled). */
+  /** Times of the last event and of the next event. `nextAt` is null if nothing is scheduled. */
   readonly at: Micros;
   readonly nextAt: Micros | null;
   readonly config: Config;
-  /** Of an earlier engine: settings in `config` that it does not have, so they cannot be changed. */
+  /** Settings in `config` that the run's legacy engine does not support. They cannot be changed. */
   readonly unknownSettings?: readonly string[];
   readonly nodes: readonly NodeFrame[];
   readonly clients: readonly ClientFrame[];
   readonly flights: readonly FlightFrame[];
-  /** More flights exist than are listed here (`flights` is bounded): how many in all. */
+  /** Total number of in-flight messages. May exceed the length of `flights`, which is capped. */
   readonly flightCount: number;
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [Address, Address])[];
@@ -261,13 +277,13 @@ export interface Frame {
   readonly leader: { readonly node: NodeId; readonly ballot: BallotFrame } | null;
   readonly checks: readonly CheckFrame[];
   readonly violation: Violation | null;
-  /** The run has gone on in spite of it. */
+  /** The run continued past `violation`. */
   readonly wentOn?: boolean;
   readonly counters: CountersFrame;
-  /** Who governs the next slot to be chosen (M1). */
+  /** Members of the configuration for the next slot to be chosen (M1). */
   readonly members?: readonly NodeId[];
-  /** What it would cost if every node crashed now and all came back. */
+  /** Cost of crashing and restarting all nodes at this point. */
   readonly crashCost?: CrashCost;
-  /** The sentence of the event just executed. */
+  /** Description of the last executed event. */
   readonly sentence: string;
 }

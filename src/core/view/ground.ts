@@ -1,7 +1,7 @@
-// What the ways of messages are drawn on: cards that they keep clear of, edges at which they end, and how much of a way is covered. Arithmetic in px.
+// Geometry for routing message paths around cards. All lengths are in pixels.
 import type { Box } from './layout.ts';
 
-/** A quadratic Bézier curve, from card to card. */
+/** A quadratic Bézier curve between two cards. */
 export interface Path {
   readonly x0: number;
   readonly y0: number;
@@ -16,26 +16,29 @@ export interface Point {
   readonly y: number;
 }
 
-/** Between cards that are near to one another, of what is free, this much on either side is left. */
+/** Fraction of the free space between two close cards that is left at each end of a path. */
 const NEAR_GAP = 0.28;
-/** At so many places a way must be clear; those far from one another are looked at first, so that what is not clear is found sooner. */
+/** Number of points sampled along a path. Sampling with a stride finds obstructions sooner. */
 const PLACES = 50;
 const STRIDE = 19;
-/** What a place on a card counts, when one too near to a card counts 1. */
+/** Penalty for a sample on a card. A sample that is merely too close to a card costs 1. */
 const ON_CARD = 40;
 
-/** What ways are drawn in: its size, the middle that they lean to, how far from a card they end, and what they keep clear of. */
+/**
+ * The area in which paths are routed: its size, the center that paths bend toward, the gap between a path's end and its card, and the cards
+ * to avoid.
+ */
 export interface Ground {
   readonly width: number;
   readonly height: number;
   readonly centre: Point;
   readonly gap: number;
   readonly boxes: readonly Box[];
-  /** Those of them that are clients. */
+  /** The subset of `boxes` that are clients. */
   readonly clients: readonly Box[];
 }
 
-/** The point at share p of a path, 0 to 1. */
+/** Returns the point at parameter `p` (0 to 1) along a path. */
 export function pointOn(path: Path, p: number): Point {
   const q = 1 - p;
   return {
@@ -48,7 +51,7 @@ export const svgPath = (p: Path): string => `M${round(p.x0)} ${round(p.y0)}Q${ro
 
 const round = (n: number): number => Math.round(n * 10) / 10;
 
-/** Ways that were looked for already: they stand as long as the cards do, and flows are drawn anew with every frame. */
+/** Routed paths per area. Flows are redrawn every frame, but paths change only when the cards move. */
 const KEPT = new WeakMap<Ground, Map<string, Path>>();
 
 export function kept(ground: Ground, from: Box, to: Box, share: number, find: () => Path): Path {
@@ -60,14 +63,16 @@ export function kept(ground: Ground, from: Box, to: Box, share: number, find: ()
   return way;
 }
 
-/** How far from two cards the way between them ends: less where they are near to one another, so that there is a way. */
+/** Returns the gap between a path's end and its card. The gap shrinks for close cards so that the path stays visible. */
 export function gapBetween(a: Box, b: Box, { gap }: Ground): number {
   const free = Math.max(Math.abs(a.x - b.x) - (a.w + b.w) / 2, Math.abs(a.y - b.y) - (a.h + b.h) / 2, 0);
   return Math.min(gap, free * NEAR_GAP);
 }
 
-/** How much of a way is outside of the picture or on a card: 0 where it is clear. Too near to a card counts less than on it. Beyond `enough` it
- *  is not counted further. */
+/**
+ * Returns a function that scores how much of a path is out of bounds, on a card or near a card. A clear path scores 0. Scoring stops once
+ * it exceeds `enough`.
+ */
 export function coverIn(from: Box, to: Box, { width, height, gap, boxes }: Ground): (way: Path, enough?: number) => number {
   const room = gap * 0.7;
   const cards = boxes.map((b) => (b === from || b === to ? { on: b, near: b } : { on: grown(b, room / 4), near: grown(b, room) }));
@@ -91,7 +96,10 @@ const isWithin = (b: Box, x: number, y: number): boolean => Math.abs(x - b.x) < 
 
 export const grown = (b: Box, gap: number): Box => ({ ...b, w: b.w + 2 * gap, h: b.h + 2 * gap });
 
-/** Where the way from a place in a box, in the direction of another point, leaves the box; that point may lie in the box as well. */
+/**
+ * Returns the point where a ray from (`fromX`, `fromY`) inside the box toward (`x`, `y`) exits the box. The target may also be inside the
+ * box.
+ */
 export function edgeOf(box: Box, fromX: number, fromY: number, x: number, y: number): Point {
   const [dx, dy] = [x - fromX, y - fromY];
   const right = dx === 0 ? Infinity : (box.x + (Math.sign(dx) * box.w) / 2 - fromX) / dx;

@@ -1,11 +1,11 @@
-// Where messages' labels stand: above, below or beside their message, clear of one another and of the cards; a label without a place is left
-// out, and one that says what another says already goes last. Pointing at a message moves no other label. Draws nothing.
+// Places message labels above, below or beside their messages without overlapping cards or other labels. Labels that do not fit are hidden,
+// and duplicate texts have the lowest priority. Hovering over a message never moves another label.
 import type { StageLayout } from './layout.ts';
 
 export interface Label {
   readonly key: number;
   readonly text: string;
-  /** The message's own place. */
+  /** Position of the message. */
   readonly x: number;
   readonly y: number;
   readonly unit: number;
@@ -26,10 +26,10 @@ export interface Rect {
 }
 
 const MAX_LABELS = { full: 18, medium: 10, small: 6, least: 5 } as const;
-/** Mean width of a character, in its height; what stays free on either side of a label, so that two of them do not read as one. */
+/** Mean character width, and the horizontal padding that keeps adjacent labels distinct, both relative to the text height. */
 const CHARACTER = 0.6;
 const APART = 0.3;
-/** Places to try: [across in label widths, down in units]. The baseline is meant. */
+/** Candidate baseline offsets: [horizontal in label widths, vertical in units]. */
 const PLACES = [
   [0, -1.25],
   [0, 2.05],
@@ -41,8 +41,8 @@ const PLACES = [
 const BESIDE = 1.5;
 
 /**
- * `unsaid`: messages without a label, which are not to be covered either. `pointed`: of the message that is pointed at; it is shown even where it
- * covers something, and then where it covers least.
+ * `unlabeled` lists messages without a label, which must not be covered either. The `hovered` label is always shown, at the position with
+ * the least overlap.
  */
 export function placeLabels(
   labels: readonly Label[],
@@ -76,7 +76,7 @@ export function placeLabels(
   return [...placed.filter((p) => p.key !== pointed.key), { key: pointed.key, x, y, shown: true }];
 }
 
-// Each text once, then the repetitions.
+// Orders the first occurrence of each text before all duplicates.
 function inOrder(labels: readonly Label[]): Label[] {
   const said = new Set<string>();
   const ranked = labels.map((label) => {
@@ -93,7 +93,7 @@ interface Place {
   readonly rect: Rect;
 }
 
-/** Where nothing is covered, or null; and where least is. */
+/** Returns the first position without overlap (`free`, or null) and the position with the least overlap (`least`). */
 function freePlace(label: Label, taken: readonly Rect[], layout: StageLayout): { readonly free: Place | null; readonly least: Place } {
   const width = label.text.length * CHARACTER * label.unit;
   let least = { place: null as Place | null, covered: Infinity };
@@ -115,6 +115,6 @@ function freePlace(label: Label, taken: readonly Rect[], layout: StageLayout): {
 
 const clamp = (n: number, low: number, high: number): number => Math.min(high, Math.max(low, n));
 const around = (x: number, y: number, r: number): Rect => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
-/** How much two rectangles cover of one another. */
+/** Returns the area of the intersection of two rectangles. */
 const common = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) * Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));

@@ -1,14 +1,17 @@
-// Where the nodes and clients of the stage stand, for any size and shape of it: a ring of cards, clients at the edge. It looks for the largest
-// cards that leave room for messages between them. Lengths are in the picture's own units; nothing here measures or draws.
+// Stage layout for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the largest cards that leave room
+// for messages between them. Lengths are in the drawing's own units.
 import type { NodeId } from '../../base/units.ts';
 import { directionOf, frameOf, type Direction } from './ring.ts';
 
-/** How much a card tells: full: everything in words · medium: name, ballot, log, disk · small: name, ballot, disk · least: the same, as close as it can be. */
+/**
+ * Detail level of a node card. `full`: everything, with text. `medium`: name, ballot, log and disk. `small`: name, ballot and disk.
+ * `least`: same as `small`, tightly packed.
+ */
 export type CardDetail = 'full' | 'medium' | 'small' | 'least';
-/** column: two lines each · chips: one line each. */
+/** Detail level of a client card: `box` has two lines, `chip` has one. */
 export type ClientDetail = 'box' | 'chip';
 
-/** A rectangle by its centre. */
+/** A rectangle whose `x` and `y` are its center. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -19,16 +22,16 @@ export interface Box {
 export interface StageLayout {
   readonly width: number;
   readonly height: number;
-  /** The height of small text. */
+  /** Height of small text. */
   readonly text: number;
-  /** The unit: that height, times the cards' scale. */
+  /** Layout unit: `text` multiplied by the card scale. */
   readonly unit: number;
   readonly detail: CardDetail;
   readonly nodes: ReadonlyMap<NodeId, Box>;
-  /** The middle of the ring. */
+  /** Center of the ring of nodes. */
   readonly centre: { readonly x: number; readonly y: number };
   readonly clientDetail: ClientDetail;
-  /** Places of the clients shown, in order; the last one stands for `hiddenClients` where there are any. */
+  /** Boxes of the visible clients, in order. If `hiddenClients` is nonzero, the last box represents them. */
   readonly clients: readonly Box[];
   readonly hiddenClients: number;
 }
@@ -36,22 +39,22 @@ export interface StageLayout {
 export interface StageSize {
   readonly width: number;
   readonly height: number;
-  /** The height of small text. */
+  /** Height of small text. */
   readonly text: number;
-  /** No text on a card is to be smaller, while anything else can be left out; absent: any size will do. */
+  /** Preferred minimum text size on cards. The layout reduces detail before going below it. */
   readonly least?: number;
 }
 
 interface Fit {
   readonly detail: CardDetail;
   readonly scale: number;
-  /** The nodes stand along the edges of the stage, so many on each side between those above and below; absent: on a ring. */
+  /** If set, nodes line the edges of the stage with this many on each side. Otherwise they form a ring. */
   readonly aside?: number;
 }
-/** Where clients stand. two: one in each upper corner · one: in the upper left. */
+/** Client placement. `two` puts one client in each top corner; `one` uses only the top left corner. */
 type Edge = 'corners' | 'pairs' | 'left' | 'top' | 'two' | 'one';
 
-/** In units: width and height of a card, and the way that must be free between two neighbours. */
+/** Card width and height, and the minimum clearance between neighboring cards, in units. */
 const CARDS: Readonly<Record<CardDetail, { readonly w: number; readonly h: number; readonly way: number }>> = {
   full: { w: 13.8, h: 7.7, way: 4.6 },
   medium: { w: 10.2, h: 6.7, way: 2.3 },
@@ -63,17 +66,17 @@ const CLIENTS: Readonly<Record<ClientDetail, { readonly w: number; readonly h: n
   chip: { w: 8.4, h: 2 },
 };
 const CLIENT_GAP = 0.7;
-/** Between a client and a card, so that a message between them is seen. */
+/** Minimum clearance between a client and a card, so that messages between them are visible. */
 const CLIENT_WAY: Readonly<Record<CardDetail, number>> = { full: 1.9, medium: 1.2, small: 0.7, least: 0.4 };
 const MARGIN = 1;
-/** Below a card hang the messages that its disk holds back. */
+/** Space reserved below a card for messages awaiting a disk sync. */
 const HANGING: Readonly<Record<CardDetail, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
-/** Larger cards than usual must leave more of the way free: messages come first. */
+/** Extra clearance per unit of scale above 1. Room for messages takes priority over card size. */
 const WAY_PER_SCALE = 10;
-/** A ring is at most this much wider than high, or higher than wide. */
+/** Maximum aspect ratio of the ring, in either direction. */
 const MAX_STRETCH = 2.1;
 
-/** From the largest to the least. */
+/** Candidate sizes, from largest to smallest. */
 const FITS: readonly Fit[] = [
   ...[1.55, 1.45, 1.35, 1.25, 1.15, 1.08, 1, 0.95].map((scale) => ({ detail: 'full' as const, scale })),
   ...[1.1, 1, 0.94, 0.88, 0.83].map((scale) => ({ detail: 'medium' as const, scale })),
@@ -82,7 +85,7 @@ const FITS: readonly Fit[] = [
   ...[1.08, 1, 0.92, 0.84, 0.76, 0.68].flatMap((scale) => [1, 2, 0, 3].map((aside) => ({ detail: 'least' as const, scale, aside }))),
 ];
 
-/** The best arrangement of these nodes and so many clients. Where nothing fits, the least one, however crowded. */
+/** Returns the largest layout that fits the nodes and clients. If none fits, returns the smallest layout even though it is crowded. */
 export function layoutStage(size: StageSize, nodes: readonly NodeId[], clients: number): StageLayout {
   let last: StageLayout | null = null;
   const large = FITS.filter((fit) => fit.scale * size.text >= (size.least ?? 0));
@@ -145,7 +148,7 @@ function placeClients(size: StageSize, detail: ClientDetail, unit: number, count
   });
 }
 
-// What the clients leave: in the corners they stand beside the ring, otherwise they have a strip to themselves.
+// Returns the area left for the ring. Clients along the left or top edge reserve a strip; clients in corners do not.
 function ringArea(size: StageSize, places: readonly Box[], edge: Edge, unit: number, clients: number): Box {
   const { width, height } = size;
   const taken =
@@ -189,7 +192,7 @@ const middleOf = (boxes: readonly Box[]): { x: number; y: number } => ({
 function hasRoom(l: StageLayout, way: number): boolean {
   const cards = [...l.nodes.values()];
   const hang = HANGING[l.detail] * l.unit;
-  // Where cards stand this close, what hangs on one must not lie on the next.
+  // At the tightest detail level, a card's held messages must not overlap the next card.
   const meet = (a: Box, b: Box): boolean => l.detail === 'least' && (overlap(a, b, 0, hang) || overlap(b, a, 0, hang));
   for (const c of cards) {
     if (c.x - c.w / 2 < 0 || c.x + c.w / 2 > l.width || c.y - c.h / 2 < 0 || c.y + c.h / 2 + hang > l.height) return false;
@@ -201,7 +204,7 @@ function hasRoom(l: StageLayout, way: number): boolean {
 export const overlap = (a: Box, b: Box, gap = 0, below = 0): boolean =>
   Math.abs(a.x - b.x) < (a.w + b.w) / 2 + gap && b.y - a.y < (a.h + b.h) / 2 + gap + below && a.y - b.y < (a.h + b.h) / 2 + gap;
 
-/** The length of the straight way between two cards that is covered by neither. */
+/** Returns the length of the line between two cards' centers that lies outside both cards. */
 export function freeWay(a: Box, b: Box): number {
   const dx = Math.abs(b.x - a.x);
   const dy = Math.abs(b.y - a.y);

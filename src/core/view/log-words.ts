@@ -1,15 +1,14 @@
-// The log grid in words: what a cell says to a screen reader and in the line beneath the grid, and the whole as sentences.
-// The signs are drawn elsewhere; nothing here knows of pixels.
+// Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { nameOf, type Slot } from '../../base/units.ts';
 import { listNodes } from '../../base/words.ts';
 import { termsOf, type Terms } from '../sim/terms.ts';
 import type { CellFrame, LogFrame, NodeFrame } from './frame.ts';
 import { isTerm } from './words.ts';
 
-/** Longer entries are cut in a cell; the whole stands in the line beneath and in the inspector. */
+/** Longer entries are truncated in a cell. The full text appears below the grid and in the inspector. */
 const CELL_CHARACTERS = 5;
 
-/** An entry in the few characters of a cell: `x=4`, `x=9…` for `x=9 if v2`, `x +11` for `x=9 +11`, which holds eleven more commands. */
+/** Abbreviates an entry to fit a cell: `x=9 if v2` becomes `x=9…`, and the batch `x=9 +11` becomes `x +11`. */
 export function shortEntry(text: string): string {
   if (isConfiguration(text)) return shortMembers(text);
   if (text.length <= CELL_CHARACTERS) return text;
@@ -18,10 +17,10 @@ export function shortEntry(text: string): string {
   return `${text.slice(0, CELL_CHARACTERS - 1).trimEnd()}…`;
 }
 
-/** `{n1 n2 n4}`: an entry that names the members (M1). */
+/** Whether the text is a configuration entry such as `{n1 n2 n4}` (M1). */
 export const isConfiguration = (text: string): boolean => text.startsWith('{') && text.endsWith('}');
 
-/** The members by their numbers, `{2 3 4}`; where they are too many, how many: `{5 n}`. */
+/** Abbreviates members to their numbers, `{2 3 4}`, or to a count if there are too many, `{5 n}`. */
 function shortMembers(text: string): string {
   if (text.includes('+')) return 'joint';
   const members = text.slice(1, -1).split(' ');
@@ -31,11 +30,11 @@ function shortMembers(text: string): string {
 const entryOf = (cell: CellFrame): string =>
   cell.noop ? 'a no-op (∅)' : isConfiguration(cell.text) ? `the configuration ${cell.text}` : cell.text;
 
-// A term is the one in which the entry was made. It may have been committed in a later one.
+// In Raft this is the term in which the entry was created. It may have been committed in a later term.
 const ballotWords = ({ ballot }: CellFrame): string =>
   ballot === null ? '' : isTerm(ballot.text) ? ` (an entry of term ${ballot.round})` : ` in ballot ${ballot.text}`;
 
-/** Who governs the slot, where the members change within what is shown; otherwise ''. */
+/** Describes which members govern the slot. Returns '' unless the frame lists a membership change. */
 export function sayGoverns(log: Pick<LogFrame, 'members'>, slot: Slot): string {
   const { members = [] } = log;
   const now = members.findLast((m) => m.from <= slot) ?? members[0];
@@ -44,11 +43,11 @@ export function sayGoverns(log: Pick<LogFrame, 'members'>, slot: Slot): string {
   return ` ${listNodes(now.members)} govern it${since}.`;
 }
 
-/** The slots shown from which other members govern (M3). */
+/** Returns the visible slots at which a new configuration takes effect (M3). */
 export const governFrom = ({ members = [], first, count }: Pick<LogFrame, 'members' | 'first' | 'count'>): readonly Slot[] =>
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 
-/** What the votes on disks say of a slot, whoever knows it. */
+/** Describes a slot's ground truth according to the votes on all disks. */
 export function sayTruth(cell: CellFrame, slot: Slot, t: Terms = termsOf()): string {
   if (cell.state === 'folded') return t`In fact, slot ${slot}: chosen, and under a checkpoint.`;
   if (cell.state === 'empty') return t`In fact, slot ${slot}: nothing is chosen yet.`;
@@ -57,7 +56,7 @@ export function sayTruth(cell: CellFrame, slot: Slot, t: Terms = termsOf()): str
   return t`In fact, slot ${slot}: ${entryOf(cell)} is chosen${ballot}${applied}.`;
 }
 
-/** What a node knows of a slot. */
+/** Describes a slot as one node sees it. */
 export function sayCell(cell: CellFrame, slot: Slot, node: number, t: Terms = termsOf()): string {
   const where = t`${nameOf(node)}, slot ${slot}`;
   const ballot = ballotWords(cell);
@@ -81,7 +80,7 @@ export function sayCell(cell: CellFrame, slot: Slot, node: number, t: Terms = te
   }
 }
 
-/** A node's row as one sentence: how far it has applied, and what is open above. */
+/** Describes a node's row in one sentence: its applied index and the pending slots above it. */
 export function sayRow(node: NodeFrame, log: LogFrame): string {
   const cells = log.rows.find((r) => r.node === node.id)?.cells ?? [];
   const open = cells.flatMap((c, i) => {
@@ -105,13 +104,13 @@ export function sayRow(node: NodeFrame, log: LogFrame): string {
   )`${nameOf(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to slot ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
 }
 
-/** The window in a few words: `window 13–20`. */
+/** Formats the window, such as `window 13–20`. */
 export function sayWindow(log: LogFrame): string {
   if (log.windowEnd <= log.commitIndex) return `commit ${log.commitIndex}`;
   return `window ${log.commitIndex + 1}–${log.windowEnd}`;
 }
 
-/** A node's part beside its name in the row label. */
+/** Returns the role or status shown next to a node's name in its row label. */
 export function roleWord(node: NodeFrame, short: boolean): string {
   if (node.status === 'crashed') return short ? 'down' : 'crashed';
   if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'out' : 'damaged';
@@ -125,7 +124,8 @@ export function roleWord(node: NodeFrame, short: boolean): string {
 }
 
 /**
- * Slots with votes in several ballots of one node. They have its colour, all of them, and do not count together: there each cell names its ballot.
+ * Returns slots with votes in different ballots of the same proposer. These votes share a color but do not count toward the same quorum, so
+ * their cells must show the ballot.
  */
 export function slotsOfLikeBallots({ first, rows }: Pick<LogFrame, 'first' | 'rows'>): ReadonlySet<Slot> {
   const alike = new Set<Slot>();

@@ -1,22 +1,22 @@
-// The signs of what happened at a moment, on the time track and in the space–time diagram: drawn rather than typed, so that they look the same
-// with any font. Shape says what; colour says whose.
+// Icons for event markers on the timeline and in the space-time diagram. They are paths, so they do not depend on fonts. The shape
+// identifies the event and the color identifies the node.
 import type { TimelineMark } from '../narration/described.ts';
 
 export type MarkKind = TimelineMark['kind'];
-/** The name of a token. */
+/** Name of a CSS color token. */
 export type SignColour = 'bad' | 'warn' | 'ok' | 'ink-2';
 
 export interface MarkSign {
   readonly d: string;
   readonly filled: boolean;
-  /** Null: the colour of the node that acts. */
+  /** Null means the color of the node involved. */
   readonly colour: SignColour | null;
   readonly words: string;
 }
 
 const CIRCLE = 'M7 1.8 a5.200 5.200 0 1 0 .01 0 Z';
 
-/** In a box of 14 by 14. The order is the order of importance: where marks crowd, the first of these shows. */
+/** Marker icons in a 14 x 14 box, in priority order. Where markers overlap, the first kind listed is shown. */
 export const MARK_SIGNS: Readonly<Record<MarkKind, MarkSign>> = {
   violation: {
     d: 'M7 1 A6 6 0 1 1 6.990 1 Z M5.500 2.800 V8 H8.500 V2.800 Z M5.500 9 V11.500 H8.500 V9 Z',

@@ -1,20 +1,20 @@
-// Who the members are, slot by slot, seen from outside: by what the node that has applied most knows (M1). Configurations that no node remembers
-// any more govern nothing that is shown but what is chosen already.
+// Cluster membership per slot, from an outside observer's view (M1). A configuration that no node remembers governs only slots that are
+// already chosen.
 import type { NodeId, Slot } from '../../base/units.ts';
 import { governing, type Configuration } from '../../protocols/paxos/algorithm/configuration.ts';
 import type { World } from '../sim/world.ts';
 
-/** The members whose votes count in the slot. */
+/** Returns the members whose votes count in the slot. */
 export const membersOf = (world: World, slot: Slot): readonly NodeId[] => governing({ configurations: known(world) }, slot).members;
 
-/** Every configuration that a node still knows, by the slot from which it governs. */
+/** Returns every configuration known to any node, sorted by starting slot. */
 export function configurationsOf(world: World): readonly Configuration[] {
   const all = new Map<Slot, Configuration>();
   for (const { node } of world.nodes) for (const c of node.configurations) all.set(c.from, c);
   return [...all.values()].sort((a, b) => a.from - b.from);
 }
 
-// All that anybody knows; the first governs what lies before it as well. Where nothing has changed, no list is made.
+// The first configuration also covers earlier slots. Avoids allocating a list if membership never changed.
 function known(world: World): readonly Configuration[] {
   const { configurations } = world.nodes[0]!.node;
   const { from } = configurations[0]!;

@@ -1,14 +1,17 @@
-// How far a message is at virtual time t: a pure function of its frame and t, so that scrubbing, stepping and playing show the same.
+// Message animation as pure functions of the frame and virtual time, so that scrubbing, stepping and playback agree.
 import type { Micros } from '../../base/units.ts';
 import type { FlightFrame } from './frame.ts';
 
-/** Of the way to the place where it is lost, a message fades over this share. */
+/** A lost message starts to fade at this fraction of the time until it is lost. */
 const FADE_FROM = 0.45;
-/** Messages that wait on one way stand so far apart, and none further back than this, as shares of the way. */
+/** Spacing of messages queued on one link, and the rearmost queue position, as fractions of the path. */
 const QUEUE_STEP = 0.16;
 const QUEUE_END = 0.3;
 
-/** How much of its way a message has behind it at t, 0 to 1. One that is lost stops where it is lost, one that waits behind those before it. */
+/**
+ * Returns a message's progress along its path at time `t`, from 0 to 1. A lost message stops where it is lost; a queued message stops
+ * behind those ahead of it.
+ */
 export function progressOf(f: Pick<FlightFrame, 'sentAt' | 'arrivesAt' | 'lostAt' | 'waits'>, t: Micros): number {
   const whole = Math.max(1, f.arrivesAt - f.sentAt);
   const p = (t - f.sentAt) / whole;
@@ -16,18 +19,18 @@ export function progressOf(f: Pick<FlightFrame, 'sentAt' | 'arrivesAt' | 'lostAt
   return Math.min(Math.max(p, 0), Math.max(0, Math.min(end, 1)));
 }
 
-/** How much of a message is to be seen at t: all of it, unless it is on its way to being lost. */
+/** Returns a message's opacity at time `t`. Only lost messages fade. */
 export function visibilityOf(f: Pick<FlightFrame, 'sentAt' | 'lostAt'>, t: Micros): number {
   if (f.lostAt === undefined) return 1;
   const share = (t - f.sentAt) / Math.max(1, f.lostAt - f.sentAt);
   return Math.min(1, Math.max(0, (1 - share) / (1 - FADE_FROM)));
 }
 
-/** With reduced motion a message stands at three places on its way: near its sender, half-way, near its receiver. */
+/** For reduced motion, snaps progress to one of three positions: near the sender, halfway, or near the receiver. */
 export function threePlaces(p: number): number {
   if (p < 1 / 3) return 1 / 6;
   return p < 2 / 3 ? 1 / 2 : 5 / 6;
 }
 
-/** The share of a span that is over at t, 0 to 1. */
+/** Returns the fraction of an interval that has elapsed at time `t`, from 0 to 1. */
 export const shareOf = (from: Micros, to: Micros, t: Micros): number => Math.min(1, Math.max(0, (t - from) / Math.max(1, to - from)));

@@ -1,19 +1,18 @@
-// The signs of the visual language that every view shares: whose colour a thing has, and the outline of each kind of message.
-// Colours are named, not given: the tokens of the page say what they are in each theme.
+// Node colors and message shapes shared by all views. Colors are CSS variables, so each theme supplies the values.
 import type { NodeId } from '../../base/units.ts';
 import type { BallotFrame, FlightShape } from './frame.ts';
 
-/** Colours that there are; a tenth node would share the first one's. */
+/** Number of node colors. A tenth node would reuse the first color. */
 const COLOURS = 9;
 
-/** The name of a node's colour. */
+/** Returns the CSS variable for a node's color. */
 export const colourOf = (node: NodeId): string => `var(--n${((node - 1) % COLOURS) + 1})`;
 
-/** A ballot has its owner's colour; what has no ballot is ink. */
+/** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
 export const ballotColour = (ballot: Pick<BallotFrame, 'node'> | null): string =>
   ballot === null ? 'var(--ink-2)' : colourOf(ballot.node);
 
-/** The phases' names, as the legend says them. */
+/** Legend label for each message shape. */
 export const SHAPE_NAMES: Readonly<Record<FlightShape, string>> = {
   phase1: 'Phase 1',
   phase2: 'Phase 2',
@@ -22,10 +21,10 @@ export const SHAPE_NAMES: Readonly<Record<FlightShape, string>> = {
   heartbeat: 'Heartbeat',
 };
 
-/** The order of the legend. */
+/** Message shapes in legend order. */
 export const SHAPES: readonly FlightShape[] = ['phase1', 'phase2', 'client', 'catch-up', 'heartbeat'];
 
-/** The outline of a message around the origin, `r` about half its size. */
+/** Returns the SVG path of a message shape, centered on the origin with a radius of about `r`. */
 export function shapeOutline(shape: FlightShape, r: number): string {
   switch (shape) {
     case 'phase1': {

@@ -1,5 +1,5 @@
-// What a picture of many things is drawn with: a few strokes, so that the same drawing goes to a canvas, to the marks of an exported picture, and
-// to a log that tests read. Coordinates in px, colours resolved.
+// A minimal drawing interface, so that the same code can draw to a canvas, to the shapes of an exported image, or to a test log.
+// Coordinates are in pixels and colors are resolved.
 
 export interface LineLook {
   readonly stroke: string;
@@ -26,14 +26,14 @@ export interface TextLook {
 }
 
 export interface Pen {
-  /** Segments of one look: x0 y0 x1 y1, and so on. */
+  /** Draws line segments in one style. `points` holds x0, y0, x1, y1 for each segment. */
   lines(points: readonly number[], look: LineLook): void;
-  /** `r`: of its corners. */
+  /** `r` is the corner radius. */
   rect(x: number, y: number, w: number, h: number, r: number, look: FillLook): void;
-  /** An outline around the origin, at (x, y). `scale`: 1 as it is. */
+  /** Draws an SVG path with its origin at (x, y). */
   sign(outline: string, x: number, y: number, scale: number, look: FillLook): void;
-  /** `y`: of the baseline. */
+  /** `y` is the baseline. */
   text(x: number, y: number, words: string, look: TextLook): void;
-  /** Only within the rectangle is anything drawn meanwhile. */
+  /** Calls `draw` with output clipped to the rectangle. */
   within(x: number, y: number, w: number, h: number, draw: () => void): void;
 }

@@ -1,10 +1,10 @@
-// From an address to its place on the stage. A client that has no place of its own stands where the rest are counted.
+// Maps addresses to boxes on the stage. Clients that do not fit share the overflow box.
 import { isClient, type Address } from '../../base/units.ts';
 import { clientOfSession } from '../../protocols/common/entry.ts';
 import type { ClientFrame } from './frame.ts';
 import type { Box, StageLayout } from './layout.ts';
 
-/** One box for each client, with what its sessions do: the one that waits longest is shown. */
+/** All sessions of one client, drawn as one box. `shown` is the session that has waited longest. */
 export interface ClientGroup {
   readonly client: number;
   readonly shown: ClientFrame;
@@ -31,7 +31,7 @@ export function groupClients(clients: readonly ClientFrame[]): ClientGroup[] {
 const waitsLonger = (a: ClientFrame, b: ClientFrame): boolean =>
   (a.state === 'idle') !== (b.state === 'idle') ? b.state === 'idle' : a.state !== 'idle' && a.since < b.since;
 
-/** Where each client stands, by client. */
+/** Maps each client ID to the index of its box. */
 export const clientPlaces = (groups: readonly ClientGroup[]): Map<number, number> => new Map(groups.map((g, i) => [g.client, i]));
 
 export function boxOf(layout: StageLayout, places: ReadonlyMap<number, number>, address: Address): Box | undefined {

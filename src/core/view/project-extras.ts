@@ -1,5 +1,4 @@
-// What a node has beside role, ballot and disk: membership, checkpoint, leases. Times are true times; a node itself knows only
-// its own clock. Reads the world, never changes it.
+// Projects a Multi-Paxos node's membership, checkpoint and leases into a frame. Converts times from the node's clock to true time.
 import { isBound, leaseGranted, leaseUntil } from '../../protocols/paxos/algorithm/leases.ts';
 import { isWitnessIn } from '../sim/quorums.ts';
 import { membershipOf } from '../../protocols/paxos/simulation/read-paxos.ts';
@@ -25,8 +24,8 @@ export function projectExtras(world: World, n: SimNode): Extras {
   };
 }
 
-// M3, A4: who governs what comes after all that is known to be chosen, or will once those slots are. A newcomer knows its configuration before
-// that governs.
+// M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
+// configuration before that takes effect.
 function isUnaware(world: World, n: SimNode): boolean {
   if (membershipOf(n.node) !== 'member') return false;
   const next = Math.max(...world.nodes.map((x) => x.node.commitIndex)) + 1;
@@ -49,7 +48,7 @@ function projectCheckpoint(n: SimNode): CheckpointFrame {
   };
 }
 
-// Q3, Q4: what runs out on the node's clock, in true time.
+// Q3, Q4: converts lease expiry from the node's clock to true time.
 function projectLeases(world: World, n: SimNode): LeaseFrame[] {
   const { node } = n;
   if (node.settings.leaseMicros === 0) return [];

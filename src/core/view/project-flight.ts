@@ -1,4 +1,4 @@
-// A message under way as pictures need it: shape, side, colour, a short label, and its fields in words.
+// Projects an in-flight message into a frame: shape, direction, color, label and formatted fields.
 import { formatSpan } from '../../base/words.ts';
 import { isClient, nameOf } from '../../base/units.ts';
 import { NO_BALLOT, sameBallot } from '../../protocols/paxos/algorithm/ballot.ts';
@@ -13,7 +13,7 @@ import { isPaxos, type AnyWorld, type World } from '../sim/world.ts';
 import type { FlightFrame, FlightShape, HeldFrame } from './frame.ts';
 import { ballotFrame, commandOf } from './words.ts';
 
-/** Messages listed in a frame; more are counted only. */
+/** Maximum number of messages listed in a frame. The rest are only counted. */
 export const MAX_FLIGHTS = 240;
 
 export const projectFlight = (world: AnyWorld, f: AnyFlight): FlightFrame => ({
@@ -23,7 +23,7 @@ export const projectFlight = (world: AnyWorld, f: AnyFlight): FlightFrame => ({
   fields: specOf(f.message).fields(f.message),
 });
 
-/** As many of the messages under way as a frame lists; those that wait to be delivered queue up before their receiver. */
+/** Projects up to `MAX_FLIGHTS` messages. Messages awaiting delivery get a queue position on their link. */
 export function projectFlights(world: AnyWorld, flights: readonly AnyFlight[]): readonly FlightFrame[] {
   const queues = new Map<string, number>();
   return flights.slice(0, MAX_FLIGHTS).map((f) => {
@@ -35,7 +35,7 @@ export function projectFlights(world: AnyWorld, flights: readonly AnyFlight[]): 
   });
 }
 
-/** What every picture needs of a message, whether it is under way or was once. */
+/** Display fields common to in-flight and past messages. */
 export type FlightSigns = Omit<FlightFrame, 'sentBy' | 'lostAt' | 'waits' | 'fields'>;
 
 export function signsOf(world: AnyWorld, f: AnyFlight): FlightSigns {
@@ -77,10 +77,11 @@ const SHAPES: Readonly<Record<MessageKind, FlightShape>> = {
   client: 'client',
 };
 
-/** Slots looked at for a vote of a ballot. */
+/** Number of recent slots searched for a vote in a given ballot. */
 const LOOKED_AT = 32;
 
-// A Reject does not say what it refuses: to one that leads the refused ballot, or has led it and voted in it, it is Phase 2, otherwise Phase 1.
+// A Reject does not identify the request it rejects. Classify it as Phase 2 if the recipient leads the rejected ballot or has voted in it,
+// and otherwise as Phase 1.
 function rejectedPhase(world: World, f: AnyFlight, m: Reject): FlightShape {
   const node = isClient(f.to) ? undefined : world.nodes[f.to - 1]?.node;
   if (node === undefined) return 'phase1';
@@ -93,7 +94,7 @@ function rejectedPhase(world: World, f: AnyFlight, m: Reject): FlightShape {
   return 'phase1';
 }
 
-/** The command that a message is about: its own, or the one its slot holds with the node that sent it. */
+/** Returns the command that a message carries, or else the command in that slot on the sender. */
 function commandIn(world: AnyWorld, f: AnyFlight): string {
   const m = f.message;
   if ('session' in m) return commandName(m.session, m.sequence);
@@ -102,6 +103,6 @@ function commandIn(world: AnyWorld, f: AnyFlight): string {
   return entry === undefined ? '' : commandOf(entry);
 }
 
-/** `n3 → n2, 4.2 ms left`, for labels that are read aloud. */
+/** Formats a message's route and remaining time for screen readers, such as `n3 to n2, 4.2 ms left`. */
 export const wayOf = (f: FlightFrame, t: number): string =>
   `${nameOf(f.from)} to ${nameOf(f.to)}, ${formatSpan(Math.max(0, f.arrivesAt - t))} left`;

@@ -1,4 +1,4 @@
-// Frames of real worlds: what the row "In fact" says against an account kept apart, what a node that is down shows, and that nothing is unbounded.
+// Tests frames of real worlds: the ground truth row against an independent oracle, crashed nodes, and size bounds.
 import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
@@ -21,7 +21,7 @@ function until(w: World, holds: (r: EventRecord) => boolean, bound = 20_000): Ev
   throw new Error('it did not come to that');
 }
 
-/** Another way to the same truth: every row that ever became durable, counted from the start. */
+/** Independent oracle for chosen slots: counts every vote that ever became durable. */
 class Account {
   private seen: number[] = [];
   private votes = new Map<string, Set<number>>();
@@ -59,8 +59,8 @@ const FAULTS: readonly Input[] = [
   { kind: 'power-failure' },
 ];
 
-describe('the row In fact', () => {
-  it('is what the durable votes make chosen, through crashes, elections and losses', { tags: ['slow'] }, () => {
+describe('ground truth row', () => {
+  it('matches the durable votes through crashes, elections and message loss', { tags: ['slow'] }, () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const w = world({ seed, lossPpm: 60_000, syncMicros: 6_000, clients: 4, electionTimeoutMicros: 60_000, keys: 3 });
       const account = new Account();
@@ -78,11 +78,11 @@ describe('the row In fact', () => {
     }
   });
 
-  it('knows what nobody knows: a quorum of synced votes whose leader has died', () => {
+  it('shows a slot as chosen when a quorum synced its votes but no running node knows', () => {
     const w = world({ seed: 7 });
     until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
     const leader = w.nodes.find((n) => n.node.role === 'leader')!.id;
-    // The second vote of others for the newest slot becomes durable before anyone counts it.
+    // Run until a quorum's votes are durable but no node has counted them yet.
     until(w, () => {
       const f = look(w);
       return f.log.truth.some(
@@ -96,7 +96,7 @@ describe('the row In fact', () => {
     expect(slotDetail(w, f.log.first + slot).lines.join(' ')).toMatch(/In fact .* is chosen in ballot .* No node that is up knows/);
   });
 
-  it('does not take a node’s word in a world with rules switched off', () => {
+  it("does not trust a node's state when rules are switched off", () => {
     const w = world({ nodes: 4, switches: ['small-quorum'], seed: 3, nodeSyncMicros: [null, null, 900_000, 900_000] });
     until(w, () => {
       const f = look(w);
@@ -106,7 +106,7 @@ describe('the row In fact', () => {
 });
 
 describe('nodes', () => {
-  it('one that is down shows its disk and nothing of its memory', () => {
+  it('shows only the disk state of a crashed node', () => {
     const w = world({ syncMicros: 20_000 });
     until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
     for (let i = 0; i < 400; i++) w.step();
@@ -121,7 +121,7 @@ describe('nodes', () => {
     expect(look(w).leader).toBeNull();
   });
 
-  it('says what each waits for, in one sentence', () => {
+  it('describes in one sentence why each node is waiting', () => {
     const w = world({ syncMicros: 30_000, lossPpm: 100_000, clients: 4 });
     const heard = new Set<string>();
     for (let i = 0; i < 6000; i++) {
@@ -141,7 +141,7 @@ describe('nodes', () => {
     for (const s of heard) expect(s).toMatch(/^$|^[A-Z].*\.$/);
   });
 
-  it('tells written from synced, and the messages that a sync holds back', () => {
+  it('distinguishes written from synced rows and lists messages awaiting a sync', () => {
     const w = world({ syncMicros: 30_000 });
     until(w, () => look(w).nodes.some((n) => n.disk.held.some((h) => h.type === 'Accepted') && n.role === 'follower'));
     const f = look(w);
@@ -154,7 +154,7 @@ describe('nodes', () => {
 });
 
 describe('messages', () => {
-  it('carry shape, side, label and fields, for every kind of message', () => {
+  it('have a shape, direction, label and fields for every message type', () => {
     const w = world({ lossPpm: 150_000, clients: 4, electionTimeoutMicros: 60_000 });
     const kinds = new Map<string, string>();
     for (let i = 0; i < 8000; i++) {
@@ -185,7 +185,7 @@ describe('messages', () => {
     expect(kinds.get('Reject')).toMatch(/answer/);
   });
 
-  it('are bounded in number, and all are counted', () => {
+  it('are capped in the list but all counted', () => {
     const w = world({
       nodes: 9,
       clients: 32,
@@ -205,7 +205,7 @@ describe('messages', () => {
 });
 
 describe('bounds', () => {
-  it('a frame costs what it shows: rows read do not grow with the log', () => {
+  it('reads a number of disk rows that does not grow with the log', () => {
     const w = world({ checkpointEvery: 0, nodes: 3, clients: 8, thinkMicros: 0, keys: 2 });
     const reads = (): number => {
       let count = 0;
@@ -222,7 +222,7 @@ describe('bounds', () => {
     expect(reads()).toBeLessThan(early * 1.3 + 500);
   });
 
-  it('the slots shown stand still for a while at the end of the log, and two free ones are in sight', { tags: ['slow'] }, () => {
+  it('scrolls the visible slots in steps and keeps two empty slots visible', { tags: ['slow'] }, () => {
     const w = world();
     const firsts = new Set<number>();
     let events = 0;
@@ -237,7 +237,7 @@ describe('bounds', () => {
     expect(events).toBeGreaterThan(500);
   });
 
-  it('slots beyond the end, and the first ones, have their words too', () => {
+  it('describes the first slot and slots beyond the end of the log', () => {
     const w = world({ checkpointEvery: 0 });
     for (let i = 0; i < 1500; i++) w.step();
     expect(slotDetail(w, 5000).lines[0]).toMatch(/^Nobody has proposed anything in slot 5000/);

@@ -1,5 +1,5 @@
-// A world, seen: makes the frame that painters and panels read. Called up to sixty times a second on logs of any length, so everything here
-// is bounded by what is shown. Reads the world, never changes it.
+// Builds the frame that renderers and panels read. Runs up to 60 times per second on logs of any length, so its cost must be bounded by the
+// visible content. Never mutates the world.
 import { isClient, YOU, type Address, type NodeId } from '../../base/units.ts';
 import { printOperation, printSession } from '../../protocols/common/entry.ts';
 import { ALL_CHECK_TITLES } from '../checks/wording.ts';
@@ -18,18 +18,18 @@ import type { ChoicesSeen } from './truth.ts';
 export { slotDetail } from './slot-detail.ts';
 export type { LogView } from './project-log.ts';
 
-/** What the checks can tell a picture; `Checks` of the simulation fits. */
+/** The part of the invariant checker's state that frames need. The simulator's `Checks` satisfies it. */
 export interface ChecksSeen extends ChoicesSeen {
   readonly tried: Readonly<Record<string, number>>;
 }
 
-/** What the world does not know about its own run, where somebody has counted it. */
+/** Run-level data that the world does not track, supplied by the caller. */
 export interface FrameExtras {
   readonly violation?: Violation | null;
   readonly counters?: Partial<CountersFrame>;
 }
 
-/** The moment just after the world's last event. `sentence`: what that event was. */
+/** Projects the state after the world's last event. `sentence` describes that event. */
 export function projectFrame(world: AnyWorld, view: LogView, checks: ChecksSeen | null, sentence: string, extras: FrameExtras = {}): Frame {
   const flights = world.flights();
   const cuts = world.network.cuts();
@@ -68,7 +68,7 @@ function projectChecks(checks: ChecksSeen): CheckFrame[] {
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: ALL_CHECK_TITLES[id] ?? id, tried }));
 }
 
-// Sessions that have something to show: the load's own, and of the person's all that wait, or else the one used last.
+// Lists all busy sessions and those of the configured workload clients. Adds one of the user's sessions if none is busy.
 function projectClients(world: AnyWorld): ClientFrame[] {
   const shown = world.sessions.filter((s) => s.state !== 'idle' || (s.client !== YOU && s.client - YOU <= world.config.clients));
   if (!shown.some((s) => s.client === YOU)) {

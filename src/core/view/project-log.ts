@@ -1,18 +1,17 @@
-// The log as pictures need it: a stretch of slots, in fact and as each node knows it, and the few slots on the stage's cards.
-// Costs as much as the slots shown, never as much as the log is long.
+// Projects a range of log slots (ground truth and per node) and the strip shown on node cards. Cost is proportional to the visible slots,
+// not to the log length.
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { LogFrame, StripFrame } from './frame.ts';
 import { viewOf } from './protocol-view.ts';
 import type { ChoicesSeen } from './truth.ts';
 
-/** Slots shown at once, at most. */
 export const MAX_SLOTS = 200;
 
-/** Slots on a card of the stage. */
+/** Number of slots shown on a node card. */
 export const STRIP_SLOTS = 9;
 
-/** Which slots to show: from `firstSlot`, or, where it is null, the end of the log. */
+/** The range of slots to show. A null `firstSlot` follows the end of the log. */
 export interface LogView {
   readonly firstSlot: Slot | null;
   readonly slots: number;
@@ -46,7 +45,7 @@ export function projectLog(
   return { log, strip: { first: onCards, rows: rowsOf(world, slotsFrom(onCards, STRIP_SLOTS)) } };
 }
 
-// M1: only where the members have ever changed.
+// M1: returns configurations only if membership has ever changed.
 function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 'members'> {
   const all = viewOf(world).configurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return {};
@@ -54,7 +53,8 @@ function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 
   return { members: shown.map((c) => ({ from: c.from, members: c.members })) };
 }
 
-// The end of the log, moved on in steps, so that the columns stand still for a while; two free slots are always in sight.
+// Returns the first visible slot when following the end of the log. Scrolls in steps so that columns stay still, and keeps two empty slots
+// visible.
 function tipFirst(last: Slot, count: number): Slot {
   const step = Math.max(1, count >> 2);
   const least = Math.max(1, last + 3 - count);

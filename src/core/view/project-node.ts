@@ -1,4 +1,4 @@
-// One node as pictures need it: what it is, believes and waits for, and its disk. A node that is down has nothing but its disk.
+// Projects one node and its disk into a frame. A crashed node shows only its disk state.
 import { formatSpan } from '../../base/words.ts';
 import { NO_BALLOT } from '../../protocols/paxos/algorithm/ballot.ts';
 import { leadingNode } from '../scenario/facts.ts';
@@ -12,7 +12,7 @@ import { projectHeld } from './project-flight.ts';
 import { viewOf } from './protocol-view.ts';
 import { ballotFrame } from './words.ts';
 
-/** Messages that wait for a sync, listed by name. */
+/** Maximum number of messages awaiting a sync that are listed individually. */
 const MAX_HELD = 12;
 
 export function projectNode(world: AnyWorld, n: AnyNode, cutTo: NodeFrame['cutTo']): NodeFrame {
@@ -54,7 +54,7 @@ function projectDisk(world: AnyWorld, n: AnyNode): DiskFrame {
   };
 }
 
-/** Who leads: the node that leads the highest ballot, by its own account, and is not down. */
+/** Returns the running node that considers itself leader with the highest ballot, or null. */
 export function leaderOf(world: AnyWorld): { readonly node: number; readonly ballot: BallotFrame } | null {
   const best = leadingNode(world);
   return best === null

@@ -1,4 +1,4 @@
-// What a protocol shows of itself: on a node's card, in the rows of the log, and of one slot. All else in a frame is the same for every protocol.
+// The protocol-specific parts of a frame: node cards, log rows and slot details. The rest of a frame is the same for all protocols.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Configuration } from '../../protocols/paxos/algorithm/configuration.ts';
 import type { ProtocolName } from '../sim/config.ts';
@@ -10,17 +10,17 @@ import { PAXOS_VIEW } from '../../protocols/paxos/presentation/paxos-view.ts';
 import { RAFT_VIEW } from '../../protocols/raft/presentation/raft-view.ts';
 import type { ChoicesSeen } from './truth.ts';
 
-/** The part of a card that the protocol decides. */
+/** The `NodeFrame` fields that a protocol supplies. */
 export type CardFacts = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
 
 export interface ProtocolView<P extends AnyProtocol> {
   card(world: World<P>, n: SimNode<P>): CardFacts;
-  /** How far the log reaches, and what is missing in it. */
+  /** Returns the last slot, the commit index and the missing slots. */
   extent(world: World<P>): Pick<LogFrame, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
-  /** A node's row, and the row “In fact”, in slots that follow one another. */
+  /** `row` returns one node's cells and `truth` the ground truth cells. `slots` must be consecutive. */
   row(n: SimNode<P>, slots: readonly Slot[]): readonly CellFrame[];
   truth(world: World<P>, slots: readonly Slot[], checks: ChoicesSeen | null): readonly CellFrame[];
-  /** Who governs from which slot on, rising. `slot` 0: the members that the cluster began with. */
+  /** Returns configurations sorted by starting slot. The initial configuration has `slot` 0. */
   configurations(world: World<P>): readonly Configuration[];
   members(world: World<P>, next: Slot): readonly NodeId[];
   slot(world: World<P>, slot: Slot, checks: ChoicesSeen | null): SlotDetail;

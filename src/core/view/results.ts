@@ -1,8 +1,7 @@
-// What an operation returned, in words for a person.
 import { printOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import { resultWords } from '../sim/messages/client.ts';
 
-/** `x=4: done, version 3`. */
+/** Describes an operation's result for the user, such as `x=4: done, version 3`. */
 export function outcomeText(o: Operation, r: OperationResult): string {
   switch (o.op) {
     case 'get':

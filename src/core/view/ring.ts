@@ -1,9 +1,8 @@
-// The directions in which the nodes of a ring stand, as a table: no sine or cosine is computed, so that they are the same in every browser.
-// Draws nothing.
+// Node positions on the ring. Uses a lookup table instead of sine and cosine so that results are identical in all browsers.
 
 export type Direction = readonly [x: number, y: number];
 
-/** Unit vectors of the ring for one to nine nodes: clockwise, n1 at the top or at the top left. */
+/** Unit vectors for rings of one to nine nodes, clockwise from n1 at the top or top left. */
 const DIRECTIONS: readonly (readonly Direction[])[] = [
   [[0, 0]],
   [
@@ -68,11 +67,11 @@ const DIRECTIONS: readonly (readonly Direction[])[] = [
   ],
 ];
 
-/** Beyond so many nodes a ring is drawn out towards the corners, where there is room. */
+/** Rings with more nodes than this are stretched toward the corners, where there is room. */
 const ROUND_UP_TO = 5;
 const DRAWN_OUT = 0.35;
 
-/** The direction of the i-th of `count` nodes, seen from the ring's middle. More than nine share the places of nine. `round`: never drawn out. */
+/** Returns the direction of node `i` from the ring's center. Positions repeat beyond nine nodes. `round` disables stretching. */
 export function directionOf(i: number, count: number, round = false): Direction {
   const ring = DIRECTIONS[Math.min(count, DIRECTIONS.length) - 1]!;
   const [x, y] = ring[i % ring.length]!;
@@ -83,15 +82,15 @@ export function directionOf(i: number, count: number, round = false): Direction 
 }
 
 /**
- * Where the i-th of `count` nodes stands along the edges of a stage, clockwise from the top left: `aside` of them on each side, the others above and
- * below.
+ * Returns the position of node `i` along the stage's edges, clockwise from the top left. Each side has `perSide` nodes; the rest are at the
+ * top and bottom.
  */
 export function frameOf(i: number, count: number, aside: number): Direction {
   const beside = Math.min(aside, Math.floor((count - 1) / 2));
   const above = Math.ceil((count - 2 * beside) / 2);
   const below = count - 2 * beside - above;
   const along = (k: number, of: number): number => (of === 1 ? 0 : (2 * k) / (of - 1) - 1);
-  /** Between those above and those below; where there are none below, down to the edge. */
+  /** Spaces side nodes between the top and bottom rows, or down to the edge if there is no bottom row. */
   const down = (k: number): number => (2 * k) / (below === 0 ? beside : beside + 1) - 1;
   if (i < above) return [along(i, above), -1];
   if (i < above + beside) return [1, down(i - above + 1)];

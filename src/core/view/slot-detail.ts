@@ -1,4 +1,4 @@
-// One slot in detail: who voted for what in which ballot, what is chosen, why this value, and who knows.
+// Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
 import { listNodes, plural } from '../../base/words.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, printBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
@@ -57,13 +57,13 @@ function nothing(world: World, slot: Slot): string {
   return `No vote for slot ${slot} is on any disk, though slots above it are in use. It is a gap: a leader fills it, with what a quorum reports or a no-op (L3).`;
 }
 
-// D6: some have cut it already, others not yet.
+// D6: lists the nodes that have already truncated the slot.
 function folded(world: World, slot: Slot): string {
   const by = world.nodes.filter((n) => n.status !== 'crashed' && n.node.log.floor >= slot).map((n) => n.id);
   return by.length === 0 ? '' : `${listNodes(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
 }
 
-// M1, M3: only where the members have ever changed.
+// M1, M3: returns '' unless membership has ever changed.
 function governs(world: World, slot: Slot): string {
   const all = configurationsOf(world);
   if (all.length === 1 && all[0]!.slot === 0) return '';
@@ -89,7 +89,7 @@ function voteLine(b: BallotVotes): string {
   return `${printBallot(b.ballot)}: ${printEntry(b.entry)}, voted for by ${parts.join('; ')}.`;
 }
 
-// L3, L4: where the value came from, as far as the leader of its ballot still remembers, or the value itself tells.
+// L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
 function why(world: World, slot: Slot, truth: Truth | null): string {
   const leader = world.nodes.find((n) => n.status !== 'crashed' && n.node.leadership !== null);
   const reported = leader?.node.leadership?.reported.get(slot);

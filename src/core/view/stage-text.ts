@@ -1,14 +1,14 @@
-// The stage in sentences, for those who do not see it, and for the names of its parts. Says what the picture says, and nothing else.
+// Text alternative of the stage, for screen readers and accessible names. Contains exactly the information that the stage shows.
 import { formatSpan, joinWords, listNodes, plural } from '../../base/words.ts';
 import { nameOf, YOU, type Address, type Micros } from '../../base/units.ts';
 import { termsOf } from '../sim/terms.ts';
 import type { ClientFrame, FlightFrame, Frame, HeldFrame, NodeFrame } from './frame.ts';
 import { ballotName } from './words.ts';
 
-/** Messages told one by one. */
+/** Maximum number of messages listed individually. */
 const MAX_TOLD = 12;
 
-/** Who leads, or what is being done about it: the line in the panel's head. */
+/** Describes the current leader or election, for the panel header. */
 export function leaderSentence(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
   if (frame.leader !== null) return `n${frame.leader.node} leads ${ballotName(frame.leader.ballot.text)}${sayDeposed(frame)}`;
@@ -20,7 +20,7 @@ export function leaderSentence(frame: Frame): string {
   return termsOf(c)(`n${c!.id} asks for promises in ${c!.ballot?.text ?? 'a ballot'}${promiseCount(c!)}`);
 }
 
-/** It believes that it leads, while a higher ballot does. */
+/** Whether the node still considers itself leader although another node leads a higher ballot. */
 export const isDeposed = (n: NodeFrame, { leader }: Frame): boolean =>
   n.role === 'leader' && n.status !== 'crashed' && leader !== null && n.id !== leader.node;
 
@@ -33,7 +33,7 @@ export function sayDeposed(frame: Frame): string {
 const promiseCount = (n: NodeFrame): string =>
   n.promises === null ? '' : `: ${n.promises.from.length} of ${plural(n.promises.needed, 'promise')}`;
 
-/** The whole picture, a sentence each. */
+/** Describes the whole stage as a list of sentences. */
 export function stageText(frame: Frame): string[] {
   return [
     `${leaderSentence(frame)}.`,
@@ -44,10 +44,10 @@ export function stageText(frame: Frame): string[] {
   ].filter((s) => s !== '');
 }
 
-/** The same in a few words that do not change with every event: for the name of what has the focus while the run plays. */
+/** Returns a short description that rarely changes, used as the accessible name of a focused node during playback. */
 export const nodeBriefly = (n: NodeFrame): string => `n${n.id}, ${stateWords(n)}.`;
 
-/** `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12. …` */
+/** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
 export function nodeSentence(n: NodeFrame, at: Micros | null = null): string {
   const parts = [nodeBriefly(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
@@ -73,7 +73,7 @@ export function stateWords(n: NodeFrame): string {
   return termsOf(n)(n.status === 'paused' ? `paused, ${role}` : role);
 }
 
-// M5, A4.
+// M5, A4: names a follower by its membership status.
 const followerWord = (n: NodeFrame): string =>
   n.unaware === true
     ? 'follower, removed without having heard of it'
@@ -96,7 +96,7 @@ function checkpointSentences(n: NodeFrame): string[] {
   return said;
 }
 
-// Q3, Q4: in true time, from `at` on.
+// Q3, Q4: describes the true time left on each lease at time `at`.
 function leaseSentences(n: NodeFrame, at: Micros): string[] {
   return (n.leases ?? []).map((l) => {
     const left = formatSpan(Math.max(0, l.until - at));
@@ -136,11 +136,11 @@ function flightsSentence(frame: Frame): string {
   return `${plural(frame.flightCount, 'message is', 'messages are')} under way: ${told.join('; ')}${frame.flightCount > told.length ? '; and more' : ''}.`;
 }
 
-/** `Accept 14 ∅ from n3 to n2`. */
+/** Describes a message, such as `Accept 14 ∅ from n3 to n2`. */
 export const flightWords = (f: FlightFrame): string =>
   `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${nameOf(f.from)} to ${nameOf(f.to)}${f.duplicate ? ', a copy' : ''}${f.waits === undefined ? '' : ', waits to be delivered'}`;
 
-/** `waiting 31 ms`, `unknown · try 2`, `answered`. */
+/** Formats a client's status, such as `waiting 31 ms`, `unknown · try 2` or `answered`. */
 export function clientState(c: ClientFrame, t: Micros): string {
   const waited = Math.floor((t - c.since) / 1000) * 1000;
   if (c.state === 'waiting') return `waiting ${waited < 1000 ? '0 ms' : formatSpan(waited)}`;
@@ -148,7 +148,7 @@ export function clientState(c: ClientFrame, t: Micros): string {
   return c.last === '' ? 'has asked nothing' : 'answered';
 }
 
-/** `t` null: without how long it has waited, which changes all the time. */
+/** Describes a client. Pass null for `t` to omit the constantly changing wait time. */
 export function clientSentence(c: ClientFrame, t: Micros | null): string {
   const you = c.name === nameOf(c.id) && c.id === YOU;
   const who = you ? 'You' : c.name;

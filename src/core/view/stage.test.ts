@@ -1,4 +1,3 @@
-// The stage's geometry and its words: cards that never overlap, ways that are functions of time, sentences that say what is seen.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../scenario/parse-scenario.ts';
@@ -24,7 +23,7 @@ const SIZES = [
   { width: 1100, height: 420, text: 12 },
   { width: 480, height: 640, text: 12 },
 ];
-/** The stage on a laptop, a large screen, the same in presenter mode, a phone. */
+/** Stage sizes on a laptop, a large screen, a large screen in presenter mode, and a phone. */
 const SCREENS = {
   desk: { width: 676, height: 517, text: 12 },
   wide: { width: 1035, height: 762, text: 13.5 },
@@ -33,7 +32,7 @@ const SCREENS = {
   'wide, nothing but the stage': { width: 1900, height: 888, text: 13.5 },
 };
 
-/** How many nodes and clients the ready worlds have; a person who sends a command is one client more, and at most six have a place. */
+/** Returns the node and client counts of the built-in scenarios. The user can add one client, and at most six are shown. */
 function worldSizes(): readonly (readonly [nodes: number, clients: number])[] {
   const sizes = new Map<string, readonly [number, number]>();
   for (const { text } of WORLDS) {
@@ -45,7 +44,7 @@ function worldSizes(): readonly (readonly [nodes: number, clients: number])[] {
   return [...sizes.values()];
 }
 
-/** The ways that go where they must not. */
+/** Lists the paths that leave the stage or cross an unrelated card. */
 function astray(l: StageLayout): string[] {
   const ground = groundOf(l);
   const nodes = [...l.nodes].map(([n, box]) => [`n${n}`, box] as const);
@@ -84,12 +83,12 @@ function expectApart(l: StageLayout): void {
 }
 
 describe('layout', () => {
-  it('keeps cards and clients inside and apart, at every size, for one to nine nodes', () => {
+  it('keeps cards and clients in bounds and apart at every size, for one to nine nodes', () => {
     for (const size of SIZES)
       for (const n of ids(9)) for (const clients of [0, 1, 2, 5, 20]) expectApart(layoutStage(size, ids(n), clients));
   });
 
-  it('keeps them apart on the smallest stages of phones, with text of 12 px for up to five nodes', () => {
+  it('avoids overlap on the smallest phone stages, with 12 px text for up to five nodes', () => {
     for (const size of [
       { width: 348, height: 190, text: 12, least: 12 },
       { width: 304, height: 190, text: 12, least: 12 },
@@ -105,13 +104,13 @@ describe('layout', () => {
         }
   });
 
-  it('tells everything in words for five nodes on a desk, and keeps the log on a phone', () => {
+  it('uses full detail for five nodes on a desktop and keeps the log on a phone', () => {
     expect(layoutStage(SIZES[0]!, ids(5), 2).detail).toBe('full');
     expect(layoutStage(SIZES[2]!, ids(5), 2).detail).toBe('full');
     expect(layoutStage(SIZES[3]!, ids(5), 2).detail).toBe('medium');
   });
 
-  it('leaves messages a way to be seen on', () => {
+  it('leaves clearance for messages between cards', () => {
     for (const size of SIZES) {
       const l = layoutStage(size, ids(5), 2);
       const boxes = [...l.nodes.values()];
@@ -119,13 +118,13 @@ describe('layout', () => {
     }
   });
 
-  it('counts the clients that have no place', () => {
+  it('counts the clients that do not fit', () => {
     const l = layoutStage(SIZES[0]!, ids(5), 32);
     expect(l.clients.length - 1 + l.hiddenClients).toBe(32);
     expect(layoutStage(SIZES[0]!, ids(5), 2).hiddenClients).toBe(0);
   });
 
-  it('is total: any size, however small', () => {
+  it('returns a finite layout for any size', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 3000 }),
@@ -150,18 +149,18 @@ describe('motion', () => {
   const way = (from: Box, to: Box, answer: boolean, slot = 3, shape: FlightShape = 'phase2') =>
     pathOf({ answer, slot, shape }, from, to, ground);
 
-  it('a question and its answer pass on different sides', () => {
+  it('bends a request and its response to opposite sides', () => {
     const there = pointOn(way(a, b, false), 0.5);
     const back = pointOn(way(b, a, true), 0.5);
     expect(Math.sign(there.y - a.y)).toBe(-Math.sign(back.y - a.y));
   });
 
-  it('a question and an answer of the same direction do not cover one another, nor do neighbouring slots', () => {
+  it('separates requests, responses and adjacent slots on the same link', () => {
     const heights = [way(a, b, false, 3), way(a, b, false, 4), way(a, b, false, 5), way(a, b, true, 3)].map((p) => pointOn(p, 0.5).y);
     expect(new Set(heights.map((h) => Math.round(h))).size).toBe(4);
   });
 
-  it('begins and ends at the cards’ edges', () => {
+  it('starts and ends a path at the card edges', () => {
     const p = way(a, b, false);
     expect(pointOn(p, 0)).toEqual({ x: p.x0, y: p.y0 });
     expect(p.x0).toBeCloseTo(150, 0);
@@ -169,7 +168,7 @@ describe('motion', () => {
     expect(svgPath(p)).toMatch(/^M[\d. -]+Q[\d. -]+$/);
   });
 
-  it('ends outside of a card that is near, whatever way it bends', () => {
+  it('ends a path outside a nearby card for any bend', () => {
     const client: Box = { x: 190, y: 410, w: 60, h: 20 };
     const near: Ground = { ...ground, centre: { x: 100, y: 400 }, gap: 5, boxes: [a, client], clients: [client] };
     for (const shape of ['client', 'phase2'] as const)
@@ -182,33 +181,29 @@ describe('motion', () => {
       }
   });
 
-  it('what sets out at one moment leaves a card side by side', () => {
+  it('starts simultaneous messages side by side', () => {
     const roomy: Ground = { ...ground, gap: 12 };
     const lanes = [3, 4, 5].map((slot) => pathOf({ answer: false, slot, shape: 'phase2' }, a, b, roomy).y0);
     expect(Math.abs(lanes[0]! - lanes[1]!)).toBeGreaterThan(6);
     expect(Math.abs(lanes[1]! - lanes[2]!)).toBeGreaterThan(6);
   });
 
-  it('keeps clear of a card that stands between', () => {
+  it('routes around a card between the endpoints', () => {
     const between: Box = { x: 300, y: 380, w: 80, h: 60 };
     const around: Ground = { ...ground, centre: { x: 300, y: 700 }, gap: 6, boxes: [a, b, between] };
     const path = pathOf({ answer: false, slot: 0, shape: 'phase1' }, a, b, around);
     for (let p = 0; p <= 1; p += 0.05) expect(meet({ ...pointOn(path, p), w: 1, h: 1 }, between)).toBe(false);
   });
 
-  it(
-    'in every ready world, on every screen, no message passes over a card that it does not concern, or leaves the picture',
-    { tags: ['slow'] },
-    () => {
-      for (const [screen, size] of Object.entries(SCREENS))
-        for (const [nodes, clients] of worldSizes()) {
-          const l = layoutStage(size, ids(nodes), clients);
-          expect(astray(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
-        }
-    },
-  );
+  it('keeps paths in bounds and off unrelated cards in every built-in scenario on every screen', { tags: ['slow'] }, () => {
+    for (const [screen, size] of Object.entries(SCREENS))
+      for (const [nodes, clients] of worldSizes()) {
+        const l = layoutStage(size, ids(nodes), clients);
+        expect(astray(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
+      }
+  });
 
-  it('goes on with virtual time alone; one that is lost stops and fades', () => {
+  it('moves a message with virtual time, and stops and fades a lost message', () => {
     const f = { sentAt: 1000, arrivesAt: 11_000 };
     expect([0, 1000, 6000, 11_000, 20_000].map((t) => progressOf(f, t))).toEqual([0, 0, 0.5, 1, 1]);
     const lost = { ...f, lostAt: 6000 };
@@ -218,24 +213,24 @@ describe('motion', () => {
     expect(visibilityOf(f, 99_999)).toBe(1);
   });
 
-  it('stands at three places with reduced motion', () => {
+  it('snaps to three positions with reduced motion', () => {
     expect(new Set(Array.from({ length: 101 }, (_, i) => threePlaces(i / 100)))).toEqual(new Set([1 / 6, 1 / 2, 5 / 6]));
   });
 });
 
-describe('signs', () => {
-  it('a ballot has its owner’s colour; what has none is ink; every shape is its own', () => {
+describe('palette', () => {
+  it('colors a ballot by its owner and gives each message kind a distinct shape', () => {
     expect(ballotColour({ node: 3 })).toBe('var(--n3)');
     expect(ballotColour(null)).toBe('var(--ink-2)');
     expect(new Set(SHAPES.map((s) => shapeOutline(s, 8))).size).toBe(SHAPES.length);
   });
 });
 
-describe('the stage in sentences', () => {
+describe('stage description', () => {
   const world = (change: Partial<Config> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
   const look = (w: World) => projectFrame(w, { firstSlot: null, slots: 12 }, null, '');
 
-  it('says who leads, who is down, what is cut, what flies, who waits', () => {
+  it('describes the leader, crashed nodes, cut links, in-flight messages and waiting clients', () => {
     const w = world();
     while (look(w).leader === null || w.node(1).node.commitIndex < 5) w.step();
     const leader = look(w).leader!;
@@ -259,7 +254,7 @@ describe('the stage in sentences', () => {
     expect(leaderSentence(look(w))).toMatch(/^n\d asks for promises in 1\.n\d: 1 of 3 promises$/);
   });
 
-  it('an unknown outcome is called so', () => {
+  it('describes an unknown outcome', () => {
     const w = world({ lossPpm: 400_000 });
     let c = null;
     while (c === null) {
@@ -269,7 +264,7 @@ describe('the stage in sentences', () => {
     expect(clientSentence(c, w.now)).toMatch(/its outcome is unknown\. It was sent again, under the same number, to n\d: attempt \d/);
   });
 
-  it('every flight has a name', () => {
+  it('keeps message labels short', () => {
     const w = world();
     for (let i = 0; i < 500; i++) w.step();
     const flights: readonly FlightFrame[] = look(w).flights;

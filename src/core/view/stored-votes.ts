@@ -1,15 +1,15 @@
-// What the disks say of a stretch of slots: every vote on them, durable or still in the write cache, also those that a later vote has
-// replaced in memory. Bounded: it looks back over the last rows of each disk and asks the log in memory for what is older. Changes nothing.
+// Reads the votes on a node's disk for a range of slots, including unsynced votes and votes superseded in memory. To bound the cost, scans
+// only the tail of the disk and uses the in-memory log for older slots.
 import type { Slot } from '../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 
-/** Rows looked at, from the end of the log backwards. */
+/** Number of rows scanned from the end of the disk. */
 const LOOK_BACK = 768;
-/** Unsynced rows are all looked at, up to this many. */
+/** All unsynced rows are scanned, up to this limit. */
 const MAX_UNSYNCED = 16_384;
-/** Rows that may lack a ballot (learned entries) before one that has it. */
+/** Maximum rows scanned for a record with a ballot. Learned entries have none. */
 const STATE_LOOK_BACK = 512;
 
 export interface StoredVote {
@@ -18,16 +18,16 @@ export interface StoredVote {
   readonly synced: boolean;
 }
 
-/** Per slot its votes on this disk, the newest first. */
+/** One disk's votes by slot, newest first. */
 export type StoredVotes = ReadonlyMap<Slot, readonly StoredVote[]>;
 
-/** What a node would recover from its disk: all that is true of one that is down. */
+/** The state that a node would recover from its disk. A crashed node has no other state. */
 export interface DiskKnowledge {
   readonly commitIndex: Slot;
   readonly promised: Ballot;
 }
 
-/** The votes on a node's disk in the slots first … last. */
+/** Returns the votes on a node's disk for slots `first` to `last`. */
 export function storedVotes(n: SimNode, first: Slot, last: Slot): StoredVotes {
   const { rows, durable } = n.disk;
   const found = new Map<Slot, StoredVote[]>();
@@ -45,7 +45,7 @@ export function storedVotes(n: SimNode, first: Slot, last: Slot): StoredVotes {
   return found;
 }
 
-// The log in memory holds each slot's last vote. Of a node that is down, only what its disk knew for chosen is sure not to have been lost.
+// The in-memory log has each slot's last vote. If a crash lost rows, only slots up to the disk's commit index are certain to have survived.
 function addOlder(n: SimNode, first: Slot, last: Slot, found: Map<Slot, StoredVote[]>): void {
   const sure = n.status === 'crashed' && n.disk.lost > 0 ? diskKnowledge(n).commitIndex : last;
   for (let slot = first; slot <= Math.min(last, sure); slot++) {
@@ -54,7 +54,7 @@ function addOlder(n: SimNode, first: Slot, last: Slot, found: Map<Slot, StoredVo
   }
 }
 
-/** D7: commit index and promise as the records carry them; both only rise from row to row. */
+/** D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
 export function diskKnowledge(n: SimNode): DiskKnowledge {
   const { rows } = n.disk;
   let commitIndex: Slot | null = null;
@@ -70,7 +70,7 @@ export function diskKnowledge(n: SimNode): DiskKnowledge {
   return { commitIndex: commitIndex ?? 0, promised };
 }
 
-/** The highest slot that the end of the disk speaks of. */
+/** Returns the highest slot mentioned in the last rows of the disk. */
 export function lastSlotOnDisk(n: SimNode): Slot {
   const { rows } = n.disk;
   let last: Slot = 0;

@@ -1,5 +1,5 @@
-// What hangs on the upper edge of a node's card: only what is there now, the gravest first, as much as the card has room for. Words and widths
-// only; NodeTags draws them, the painter of cards keeps their times and their progress.
+// Status tags on the top edge of a node card, most severe first. Computes only text and widths; `NodeTags` draws them and the card painter
+// animates countdowns and progress.
 import { formatSpan, plural } from '../../base/words.ts';
 import { termsOf } from '../sim/terms.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
@@ -9,26 +9,26 @@ export interface Tag {
   readonly key: 'full' | 'battery' | 'member' | 'change' | 'queue' | 'checkpoint' | 'install' | 'wait' | 'lease' | 'region';
   readonly text: string;
   readonly tone: 'bad' | 'warn' | 'quiet';
-  /** In heights of its text: as wide as its text, or as the longest text that its painter may put there. */
+  /** Width in text heights. Fits the longest text that the tag can show. */
   readonly width: number;
-  /** The whole of it, for the pointer. */
+  /** Tooltip text. */
   readonly says: string;
-  /** Its text is a time, and its painter's. */
+  /** The text is a countdown that the painter updates. */
   readonly moves?: boolean;
 }
 
-/** In heights of its text. */
+/** Sizes in text heights. */
 const CHARACTER = 0.59;
 const PAD = 1.1;
 export const TAG_GAP = 0.35;
 export const TAG_HEIGHT = 1.45;
-/** So that a time that runs down does not make its tag jump. */
+/** Reserves a fixed width so that the countdown does not resize its tag. */
 const LONGEST_TIME = 'lease 888 ms';
 
-/** The height of their text: as small text is set, a little more on a large card, less on a small one. */
+/** Returns the tag text height: the small text size, slightly more on large cards and less on small cards. */
 export const tagUnit = (unit: number, text: number): number => Math.max(Math.min(unit, text), unit * 0.82, 10);
 
-/** Those that fit into `room`; where not all do, in fewer words. */
+/** Returns the tags that fit in `room`, abbreviated if the full texts do not all fit. */
 export function tagsOf(n: NodeFrame, detail: CardDetail, room: number): readonly Tag[] {
   const headed = detail === 'full';
   const whole = allTags(n, headed, detail === 'small' || detail === 'least');
@@ -58,14 +58,14 @@ const tag = (key: Tag['key'], text: string, tone: Tag['tone'], says: string): Ta
 
 function diskTags({ disk, status }: NodeFrame, brief: boolean, headed: boolean): Tag[] {
   const tags: Tag[] = [];
-  // A card that says so in its heading needs no tag.
+  // Omit the tag if the card's header already shows this.
   if (disk.full === true && !(headed && status === 'damaged')) tags.push(tag('full', 'disk full', 'bad', 'Its disk is full: writes fail.'));
   if (disk.battery === 'failed')
     tags.push(tag('battery', brief ? 'battery' : 'battery failed', 'bad', 'The battery behind its write cache has failed.'));
   return tags;
 }
 
-// M5, A4. A full card has the word in its heading, unless it leads or stands.
+// M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
 function memberTags(n: NodeFrame, headed: boolean): Tag[] {
   if (n.unaware === true && !(headed && n.role === 'follower'))
     return [tag('member', 'removed', 'quiet', 'The members have changed without it, and it has not heard of that.')];
@@ -78,7 +78,7 @@ function memberTags(n: NodeFrame, headed: boolean): Tag[] {
   return [tag('member', n.membership, 'quiet', says)];
 }
 
-// M2, M3: what the leader is asked to bring about, and how many requests that holds up.
+// M2, M3: the leader's pending membership change and the number of requests it blocks.
 function changeTags({ change = '', queued }: NodeFrame, brief: boolean): Tag[] {
   if (change === '') return [];
   const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];
@@ -86,7 +86,7 @@ function changeTags({ change = '', queued }: NodeFrame, brief: boolean): Tag[] {
   return tags;
 }
 
-// C3, C5.
+// C3, C5: a checkpoint that is being taken or installed.
 function checkpointTags(n: NodeFrame, brief: boolean): Tag[] {
   const { checkpoint: c, status } = n;
   if (c === undefined || status === 'crashed') return [];
@@ -115,7 +115,7 @@ function waitTags({ processor, status }: NodeFrame): Tag[] {
 
 function regionTags({ region }: NodeFrame, brief: boolean): Tag[] {
   if (region === undefined) return [];
-  // Only the regions of the US need their point of the compass to be told apart.
+  // Only US regions need their compass direction to be unique.
   const short = region.endsWith('US') ? region : region.replace(/^(West|Central|Southeast|Site) | (South|East)$/, '');
   return [tag('region', brief ? short : region, 'quiet', `It is in ${region}.`)];
 }
@@ -127,9 +127,9 @@ function leaseTags(n: NodeFrame, brief: boolean): Tag[] {
   return [{ ...tag('lease', brief ? 'lease' : LONGEST_TIME, 'quiet', says), moves: !brief }];
 }
 
-/** The lease under which it answers reads alone (Q3, Q4). */
+/** Returns the lease that lets the node serve reads locally (Q3, Q4). */
 export const leaseOf = (n: NodeFrame): LeaseFrame | null => n.leases?.find((l) => l.what === 'leader' || l.what === 'follower') ?? null;
 
-/** What a lease's tag says at t. */
+/** Formats the time left on a lease at time `t`. */
 export const leaseText = (lease: LeaseFrame, t: number): string =>
   `lease ${formatSpan(Math.max(0, Math.ceil((lease.until - t) / 1000) * 1000))}`;

@@ -1,4 +1,4 @@
-// Where an axis of virtual time has its ticks, and how their times are written.
+// Tick positions and labels for a virtual time axis.
 import { grouped, type Micros } from '../../base/units.ts';
 
 export interface Ticks {
@@ -6,7 +6,7 @@ export interface Ticks {
   readonly at: readonly Micros[];
 }
 
-/** Ticks of a round distance, at least `gap` apart, within the span. */
+/** Returns ticks between `from` and `to` at a round interval of at least `gap`. */
 export function ticksBetween(from: Micros, to: Micros, gap: Micros): Ticks {
   let every = 1;
   for (let decade = 1; every < gap; decade *= 10) every = [1, 2, 5, 10].map((n) => n * decade).find((n) => n >= gap) ?? every;
@@ -15,7 +15,7 @@ export function ticksBetween(from: Micros, to: Micros, gap: Micros): Ticks {
   return { every, at };
 }
 
-/** `0`, `250 ms`, `1.5 s`: a tick's time in the unit that suits the distance of ticks. */
+/** Formats a tick in a unit that suits the interval, such as `0`, `250 ms` or `1.5 s`. */
 export function formatTick(at: Micros, every: Micros): string {
   if (at === 0) return '0';
   if (every >= 1_000_000) return `${grouped(Math.round(at / 1_000_000))} s`;

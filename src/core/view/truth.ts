@@ -1,5 +1,5 @@
-// The row "In fact": which slots are chosen, by the votes that are durable on disks, whoever knows it and whoever is down.
-// A slot is chosen once a quorum has held durable votes for it in one ballot; a later vote on the same disk takes nothing back.
+// Computes the ground truth row ("In fact"): the slots chosen by durable votes, regardless of which nodes know or are down. A slot is
+// chosen once a quorum has durable votes for it in one ballot; later votes do not undo that.
 import type { Slot } from '../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { sameEntry, type Entry } from '../../protocols/common/entry.ts';
@@ -13,16 +13,16 @@ import type { StoredVotes } from './stored-votes.ts';
 
 export interface Truth {
   readonly entry: Entry;
-  /** The lowest ballot in which it was chosen, as far as the disks still tell. */
+  /** The lowest ballot in which the slot was chosen, among the votes still on disk. */
   readonly ballot: Ballot | null;
-  /** Some node has applied it. */
+  /** Whether any node has applied the slot. */
   readonly applied: boolean;
 }
 
-/** What was counted while the run went on, where somebody did: the checks remember quorums whose votes have been replaced since. */
+/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
 export type ChoicesSeen = Partial<Pick<AnyChecks, 'chosen'>>;
 
-/** What is chosen in a slot; null: nothing. `votes`: of every node, in the world's order. */
+/** Returns the value chosen in a slot, or null. `votes` has one item per node, in the world's order. */
 export function truthOf(world: World, votes: readonly StoredVotes[], slot: Slot, counted: ChoicesSeen | null = null): Truth | null {
   const members = membersOf(world, slot);
   const tally = tallyOf(
@@ -38,7 +38,7 @@ export function truthOf(world: World, votes: readonly StoredVotes[], slot: Slot,
   return believed(world, tally, slot);
 }
 
-// The checks count a vote when its Accepted leaves; where that may be before the sync, it is not yet on a disk.
+// The checker counts a vote when its Accepted is sent, which implies durability only if nodes sync first.
 const syncsFirst = (c: Config): boolean => !answersEarly(c) && !c.switches.includes('vote-before-sync');
 
 interface Tally {
@@ -60,8 +60,8 @@ function tallyOf(votes: readonly StoredVotes[], slot: Slot): Tally[] {
   return tally;
 }
 
-// A quorum of votes may lie further back than one looks, or be gone with a lost disk; that it was there follows from a node that learned the
-// slot by the rules. Where rules are switched off, a node's belief proves nothing.
+// The quorum's votes may be outside the scanned rows or on a lost disk. A node that learned the slot proves that the quorum existed, but
+// only if no rules are switched off.
 function believed(world: World, tally: readonly Tally[], slot: Slot): Truth | null {
   if (isBroken(world.config)) return null;
   const knower = world.nodes.find((n) => n.status !== 'crashed' && n.node.log.chosen(slot) !== undefined);
@@ -73,11 +73,11 @@ function believed(world: World, tally: readonly Tally[], slot: Slot): Truth | nu
   return { entry, ballot: most?.ballot ?? null, applied: isApplied(world, slot) };
 }
 
-// Every node that knew is down: what was chosen stays chosen.
+// A slot stays chosen even if every node that learned it has crashed.
 const knownBeforeCrash = (world: World, slot: Slot): Entry | undefined =>
   world.nodes.find((n) => n.status === 'crashed' && n.node.log.chosen(slot) !== undefined)?.node.log.chosen(slot);
 
 const isApplied = (world: World, slot: Slot): boolean => world.nodes.some((n) => hasApplied(n, slot));
 
-/** Whether it had applied the slot, when it was last up. */
+/** Whether the node had applied the slot when it was last running. */
 const hasApplied = (n: SimNode, slot: Slot): boolean => n.node.appliedIndex >= slot;

@@ -1,4 +1,4 @@
-// What a node waits for now, as one sentence; '' for nothing. The most telling wait is named, not all of them.
+// Describes in one sentence why a node is waiting, or returns '' if it is not. Only the most informative reason is given.
 import { listNodes, plural } from '../../base/words.ts';
 import type { Message } from '../../protocols/paxos/algorithm/messages.ts';
 import { printBallot } from '../../protocols/paxos/algorithm/ballot.ts';
@@ -20,7 +20,7 @@ import type { SimNode, AnyNode } from '../sim/sim-node.ts';
 import { termsOf } from '../sim/terms.ts';
 import type { World, AnyWorld } from '../sim/world.ts';
 
-/** What stops a node of any protocol; null: it is at work. */
+/** Describes why a node of any protocol cannot process events, or returns null if it can. */
 export function whatStops(n: AnyNode, world: AnyWorld): string | null {
   if (n.status === 'crashed') return 'Waits to be restarted.';
   if (n.status === 'paused')
@@ -42,7 +42,7 @@ export function waitsFor(n: SimNode, world: World): string {
   return followerWaits(n, world);
 }
 
-// D1, D2, D3: what the disk holds back.
+// D1, D2, D3: names the record that must be synced before a held message is sent.
 function heldThing(m: Message): string {
   if (m.type === 'Accepted') return `its vote in slot ${m.slot}`;
   if (m.type === 'Promise' || m.type === 'Prepare') return `its promise of ${printBallot(m.ballot)}`;
@@ -50,7 +50,7 @@ function heldThing(m: Message): string {
   return 'what it has written';
 }
 
-// L1.
+// L1: a candidate waits for a quorum of promises.
 function candidateWaits(n: SimNode): string {
   const c = n.node.candidacy!;
   if (isMember(n.node) && !c.promises.has(n.id)) return `Waits for the sync of its own promise of ${printBallot(c.ballot)}.`;
@@ -60,7 +60,7 @@ function candidateWaits(n: SimNode): string {
   return `Waits for ${plural(Math.max(1, ...missing), 'more promise')}.`;
 }
 
-// L2, R1, L4.
+// Covers rules L2, R1 and L4.
 function leaderWaits(n: SimNode, l: Leadership, world: World): string {
   if (n.node.commitIndex < l.chosenUpTo) return `Waits to learn what is chosen up to slot ${l.chosenUpTo}, from n${l.learnFrom}.`;
   const queued = n.node.queue.length;
@@ -79,7 +79,7 @@ function leaderWaits(n: SimNode, l: Leadership, world: World): string {
   return `Waits for ${plural(missing, 'more vote')} in slot ${open}${others}.`;
 }
 
-/** M2, M4, M5: what a change of members that is asked for, or has begun, waits for; '' where there is none. */
+/** M2, M4, M5: describes why a requested or started membership change is waiting, or returns '' if there is none. */
 export function changeWaits(n: SimNode, l: Leadership, world: World): string {
   const { node } = n;
   if (l.change !== null) {
@@ -96,7 +96,7 @@ export function changeWaits(n: SimNode, l: Leadership, world: World): string {
   return `Waits for promises from a quorum of ${listNodes(c.members)}, who govern from slot ${c.from} on (M4).`;
 }
 
-// B1, Q2.
+// B1, Q2: reasons for a leader without open proposals.
 function idleLeaderWaits(n: SimNode, l: Leadership): string {
   const queued = n.node.queue.length;
   if (queued > 0 && l.batchWaits) return `Collects a batch: ${queued} of ${n.node.settings.batchSize} commands so far.`;
@@ -112,7 +112,7 @@ function holdersMissing(n: SimNode, votes: number): string {
   return missing.length === 0 ? 'a follower' : listNodes(missing);
 }
 
-// C5, D6.
+// C5, D6: reasons related to taking or installing a checkpoint.
 function checkpointWaits(n: SimNode): string {
   const { taking, installing } = n.node;
   if (installing !== null) return `Waits for the sync of the checkpoint at slot ${installing.index}, which n${installing.from} sent.`;
@@ -121,7 +121,7 @@ function checkpointWaits(n: SimNode): string {
   return `Waits for the sync of its checkpoint at slot ${taking.index}; its log is cut after that.`;
 }
 
-// M5: a learner that nobody has begun to teach knows nothing of being asked for.
+// M5: a learner does not know about a pending change until the leader contacts it, so check the leader's state.
 function learnerWaits(n: SimNode, world: World): string {
   const by = world.nodes.find((m) => m.status === 'up' && m.node.leadership?.change?.members.includes(n.id));
   return by === undefined
@@ -142,7 +142,7 @@ function followerWaits(n: SimNode, world: World): string {
   const checkpoint = checkpointWaits(n);
   if (checkpoint !== '') return checkpoint;
   if (node.leader !== 0) return '';
-  // M5, A4: only members have an election time-out.
+  // M5, A4: only members have an election timeout.
   const membership = membershipOf(node);
   if (membership === 'learner') return learnerWaits(n, world);
   if (membership === 'removed') return '';

@@ -1,24 +1,27 @@
-// The way of a message from card to card. Questions and answers bend to different sides; messages about different slots take different lanes.
+// Routes messages between cards. Requests and responses bend to opposite sides, and messages for different slots use different lanes.
 import { isOfClient, pathOfClient } from './client-ways.ts';
 import type { FlightFrame } from './frame.ts';
 import { coverIn, edgeOf, gapBetween, grown, kept, type Ground, type Path, type Point } from './ground.ts';
 import type { Box } from './layout.ts';
 
-/** How far a path bends, as a share of its length. A direction has its own side: a question and its answer are on different ones. */
+/** Curvature as a fraction of the path length. Each direction bends to its own left, so a request and its response do not overlap. */
 const BEND = { question: 0.13, answer: 0.2 } as const;
-/** Neighbouring slots bend this much more, in three lanes; a heartbeat keeps inside of them. */
+/** Extra curvature per lane. Consecutive slots cycle through three lanes, and heartbeats run inside them. */
 const LANE = 0.055;
 const LANES = 3;
-/** Lanes leave a card beside one another, so that what sets out at one moment is seen apart: so far, in gaps, and at most this share of a card. */
+/**
+ * Spacing of lanes at the card, so that simultaneous messages are distinct: in multiples of the end gap, capped at a fraction of the card
+ * height.
+ */
 const LANE_APART = 1.3;
 const LANES_SHARE = 0.16;
 const MAX_BEND_SHARE = 0.36;
-/** Ways lean towards the middle of the ring, as little as keeps them clear of the cards that stand between; or else away from it. */
+/** Candidate shifts toward the ring's center (negative: away from it), tried in order until the path avoids other cards. */
 const LEANS = [0.16, 0.3, 0.45, 0.62, 0.8, 0, -0.2, 1.1, 1.5, 2, 2.6, -0.45] as const;
-/** Or to a side, as shares of their length: those through the middle have nothing to lean to. */
+/** Candidate sideways shifts as fractions of the path length, for paths that pass through the center. */
 const SIDEWAYS = [-0.08, -0.16, -0.24, 0.08, 0.16, -0.4, 0.3] as const;
 
-/** The way of a flight between two cards. */
+/** Routes a message between two cards. */
 export function pathOf(f: Pick<FlightFrame, 'answer' | 'slot' | 'shape'>, from: Box, to: Box, ground: Ground): Path {
   const share = f.answer ? BEND.answer : BEND.question;
   if (isOfClient(from, to, ground)) return bent(from, to, share, ground);
@@ -28,16 +31,16 @@ export function pathOf(f: Pick<FlightFrame, 'answer' | 'slot' | 'shape'>, from: 
   return leaning(from, to, { share: share + lane * LANE, aside: lane * apart }, leanOf(from, to, lanes, ground), ground);
 }
 
-/** The way that a client's request takes. */
+/** Routes a client's request to a node. */
 export const requestWay = (client: Box, node: Box, ground: Ground): Path => bent(client, node, BEND.question, ground);
 
-/** How a way bends to the left of its own direction: by a share of its length, and by how far aside it begins and ends. */
+/** A path's leftward curvature (`share`, a fraction of its length) and the sideways offset of its endpoints. */
 interface Bend {
   readonly share: number;
   readonly aside: number;
 }
 
-/** A path that bends to the left of its own direction by `share` of its length. */
+/** Routes a path that bends left by `share` of its length. The result is cached. */
 export const bent = (from: Box, to: Box, share: number, ground: Ground): Path =>
   kept(ground, from, to, share, () => {
     if (isOfClient(from, to, ground)) return pathOfClient(from, to, share, ground);
@@ -45,7 +48,7 @@ export const bent = (from: Box, to: Box, share: number, ground: Ground): Path =>
     return leaning(from, to, bend, leanOf(from, to, [bend], ground), ground);
   });
 
-// Lanes lean alike, so that they stay apart.
+// All lanes share one shift so that they stay apart.
 function leanOf(from: Box, to: Box, lanes: readonly Bend[], ground: Ground): Point {
   const [x, y] = [ground.centre.x - (from.x + to.x) / 2, ground.centre.y - (from.y + to.y) / 2];
   const [dx, dy] = [to.x - from.x, to.y - from.y];
@@ -53,7 +56,7 @@ function leanOf(from: Box, to: Box, lanes: readonly Bend[], ground: Ground): Poi
   return clearest(from, to, lanes, leans, ground);
 }
 
-/** The first lean that keeps all lanes clear; where none does, the one with which they are covered least. */
+/** Returns the first shift that keeps all lanes clear, or else the least obstructed shift. */
 function clearest(from: Box, to: Box, lanes: readonly Bend[], leans: readonly Point[], ground: Ground): Point {
   const cover = coverIn(from, to, ground);
   let best = { lean: leans[0]!, covered: Infinity };

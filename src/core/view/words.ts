@@ -1,25 +1,25 @@
-// Short words that every picture shares: ballots, commands, counts. No sentence of an event is made here (core/narration/describe.ts does that).
+// Short labels for ballots, commands and answer options. Event descriptions are in core/narration/describe.ts.
 import { printBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { commandName, type Entry } from '../../protocols/common/entry.ts';
 import type { BallotFrame } from './frame.ts';
 
-/** So many colours take turns where a ballot has no owner. */
+/** Number of colors that Raft terms cycle through, since a term has no owner. */
 const TERM_COLOURS = 9;
 
-/** Null for no ballot. */
+/** Converts a ballot for display. Returns null for the zero ballot. */
 export const ballotFrame = (b: Ballot): BallotFrame | null =>
   b.round === 0 ? null : { round: b.round, node: b.node || ((b.round - 1) % TERM_COLOURS) + 1, text: printBallot(b) };
 
-/** The command of an entry with exactly one; otherwise ''. */
+/** Returns the name of the entry's command, or '' unless it has exactly one. */
 export function commandOf(entry: Entry): string {
   const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]! : null;
   return only === null ? '' : commandName(only.session, only.sequence);
 }
 
-/** A, B, C: how answers are named, from place 0. */
+/** Returns the letter of an answer option: A for index 0, B for 1, and so on. */
 export const letterOf = (place: number): string => String.fromCharCode(65 + place);
 
 export const isTerm = (text: string): boolean => text.startsWith('t');
 
-/** `ballot 3.n2`, `term 3`. */
+/** Formats a ballot or term, such as `ballot 3.n2` or `term 3`. */
 export const ballotName = (text: string): string => (isTerm(text) ? `term ${text.slice(1)}` : `ballot ${text}`);

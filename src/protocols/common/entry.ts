@@ -1,4 +1,4 @@
-// What a slot of the log may hold, and how it is written in a few characters. Values, never changed.
+// Immutable log entries and their short text forms.
 import { assert, assertNever } from '../../base/assert.ts';
 import { nameOf, type NodeId, type SessionId } from '../../base/units.ts';
 
@@ -6,10 +6,10 @@ export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
   | { readonly op: 'get'; readonly key: string }
   | { readonly op: 'delete'; readonly key: string }
-  /** Puts `value` if the key's version is `expect` (0: the key is absent). */
+  /** Compare-and-set: writes `value` if the key's version equals `expect` (0 if the key is absent). */
   | { readonly op: 'cas'; readonly key: string; readonly expect: number; readonly value: string };
 
-/** S1: a command is known by its session and its number there, from 1. */
+/** S1: a command is identified by its session and its sequence number, which starts at 1. */
 export interface Command {
   readonly session: SessionId;
   readonly sequence: number;
@@ -19,12 +19,15 @@ export interface Command {
 export type Entry =
   | { readonly type: 'noop' }
   | { readonly type: 'commands'; readonly commands: readonly Command[] }
-  /** M1: these members govern from `after` slots on (M2: 1, M3: α). In Raft they govern at once; `old` makes it a joint configuration (RM3). */
+  /**
+   * M1: `members` take effect `after` slots later (M2: 1, M3: α). In Raft they take effect immediately, and `old` marks a joint
+   * configuration (RM3).
+   */
   | { readonly type: 'configuration'; readonly members: readonly NodeId[]; readonly after: number; readonly old?: readonly NodeId[] };
 
 export const NOOP: Entry = { type: 'noop' };
 
-/** What an operation returned: the key's version after it, its value (get), and whether it took hold (cas). */
+/** The key's version after the operation, its value (for get), and whether the operation succeeded (for cas). */
 export interface OperationResult {
   readonly version: number;
   readonly value?: string;
@@ -32,13 +35,13 @@ export interface OperationResult {
 }
 
 /**
- * A session is a number: client and place among the client’s sessions, a thousand places in a block. A run that begins from the disks of others
- * opens new sessions behind all of theirs, so that a client may come to more than a thousand: they stand in the next block, and never run into
- * another client’s (S1).
+ * A session ID encodes the client and the session's index for that client, with 1,000 indices per block. A run that starts from the disks
+ * of earlier runs opens its sessions after theirs, so a client can exceed 1,000. Those sessions use the next block and never collide with
+ * another client's (S1).
  */
 const SESSIONS_IN_BLOCK = 1000;
 const BLOCK = 1_000_000;
-/** The highest client that a session can be of; all blocks hold it. */
+/** The highest client ID that fits in a block. */
 const LAST_CLIENT = BLOCK / SESSIONS_IN_BLOCK - 1;
 
 export function sessionOf(client: number, nth: number): SessionId {
@@ -47,16 +50,16 @@ export function sessionOf(client: number, nth: number): SessionId {
   return session;
 }
 export const clientOfSession = (session: SessionId): number => Math.floor((session % BLOCK) / SESSIONS_IN_BLOCK);
-/** Its place among the sessions of its client, from 0. */
+/** Returns the zero-based index of the session among its client's sessions. */
 export const nthOfSession = (session: SessionId): number => Math.floor(session / BLOCK) * SESSIONS_IN_BLOCK + (session % SESSIONS_IN_BLOCK);
 
-/** Sessions are printed by their client: `c1`, or `c1/2` for its second session. */
+/** Formats a session as its client: `c1`, or `c1/2` for the client's second session. */
 export function printSession(session: SessionId): string {
   const nth = nthOfSession(session);
   return nth === 0 ? nameOf(clientOfSession(session)) : `${nameOf(clientOfSession(session))}/${nth + 1}`;
 }
 
-/** `x=4`, `x?` (get), `del x`, `x=4 if v2` (compare and set). */
+/** Formats an operation as `x=4` (put), `x?` (get), `del x`, or `x=4 if v2` (compare-and-set). */
 export function printOperation(o: Operation): string {
   switch (o.op) {
     case 'put':
@@ -72,7 +75,9 @@ export function printOperation(o: Operation): string {
   }
 }
 
-/** `x=4`, `x=4 +2` for a batch of three, `∅` for a no-op, `{n1 n2 n3}` for a configuration, `{n1 n2}+{n3 n4}` for a joint one. */
+/**
+ * Formats an entry: `x=4`, `x=4 +2` (batch of three), `∅` (no-op), `{n1 n2 n3}` (configuration), `{n1 n2}+{n3 n4}` (joint configuration).
+ */
 export function printEntry(entry: Entry): string {
   switch (entry.type) {
     case 'noop':
@@ -90,7 +95,7 @@ export function printEntry(entry: Entry): string {
   }
 }
 
-/** Whether two entries say the same; by identity first, since entries are shared. */
+/** Compares entries by value. Checks identity first, because entries are usually shared. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   if (a.type === 'noop' || b.type === 'noop') return a.type === b.type;
@@ -115,10 +120,10 @@ const MAX_ENTRY = 28;
 
 const clip = (text: string): string => (text.length > MAX_ENTRY ? `${text.slice(0, MAX_ENTRY - 1)}…` : text);
 
-/** `x=4`, `∅`: at most 28 characters. */
+/** Formats an entry, truncated to 28 characters. */
 export const entryText = (entry: Entry): string => clip(printEntry(entry));
 
 export const operationText = (operation: Operation): string => clip(printOperation(operation));
 
-/** `c1#7`: how a command is known everywhere. */
+/** Formats a command's identifier, such as `c1#7`. */
 export const commandName = (session: SessionId, sequence: number): string => `${printSession(session)}#${sequence}`;

@@ -1,4 +1,3 @@
-// The state machine under every order of retries: a repeated command leaves no trace, and equal histories leave equal digests.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Command, Operation } from './entry.ts';
@@ -12,7 +11,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), key, expect: fc.nat(3), value: fc.constantFrom('3', '4') }),
 );
 
-/** Two sessions' commands, interleaved, each numbered from 1 in its session. */
+/** Generates interleaved commands from two sessions, each numbered from 1. */
 const history = fc.array(fc.tuple(fc.constantFrom(101_000, 102_000), operation), { maxLength: 40 }).map((picks) => {
   const last = new Map<number, number>();
   return picks.map(([session, o]): Command => {
@@ -29,7 +28,7 @@ const run = (commands: readonly Command[]): Machine => {
 };
 
 describe('the state machine', () => {
-  it('[S2] commands sent again, at any later place, change nothing and get the reply of the first time', () => {
+  it('[S2] retried commands change nothing and return the original reply', () => {
     fc.assert(
       fc.property(history, fc.array(fc.nat(), { maxLength: 20 }), (commands, again) => {
         const machine = new Machine();
@@ -51,14 +50,14 @@ describe('the state machine', () => {
     );
   });
 
-  it('[S3] the digest covers the session table: the same keys with another table differ', () => {
+  it('[S3] the digest differs when the keys match but the session tables differ', () => {
     const put = (session: number): Command => ({ session, sequence: 1, operation: { op: 'put', key: 'x', value: '1' } });
     const [a, b] = [run([put(101_000)]), run([put(102_000)])];
     expect(a.contents()).toEqual(b.contents());
     expect(a.digest()).not.toBe(b.digest());
   });
 
-  it('[S4] a version is never used twice, whatever is deleted', () => {
+  it('[S4] never reuses a version, even after a delete', () => {
     fc.assert(
       fc.property(history, (commands) => {
         const machine = new Machine();
@@ -74,7 +73,7 @@ describe('the state machine', () => {
     );
   });
 
-  it('a clone goes its own way', () => {
+  it('a clone is independent of the original', () => {
     fc.assert(
       fc.property(history, history, (commands, more) => {
         const machine = run(commands);

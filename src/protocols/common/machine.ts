@@ -1,11 +1,11 @@
-// The replicated state machine: a versioned key-value store, and the session table that makes each command take effect once (S1–S4).
-// Its digest covers state and sessions and is kept up to date by each change, so that replicas can be compared at every index (I7).
+// The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (S1–S4). The
+// digest covers both and is updated incrementally, so that replicas can be compared at every index (I7).
 import { assertNever } from '../../base/assert.ts';
 import { digestValue, makeDigest, mix, mixText, type Digest } from '../../base/digest.ts';
 import type { SessionId } from '../../base/units.ts';
 import type { Command, Operation, OperationResult } from './entry.ts';
 
-/** A key's value and version. Without a value the key is absent; its version goes on, so that no version is ever used twice. */
+/** A key's value and version. A deleted key has no value but keeps its version, so that versions are never reused. */
 interface Item {
   readonly value: string | undefined;
   readonly version: number;
@@ -17,26 +17,25 @@ interface SessionEntry {
   readonly part: Digest;
 }
 
-/** What applying one command gave. */
 export interface CommandOutcome {
   readonly result: OperationResult;
-  /** S2: answered by the session table, without effect. */
+  /** S2: true for a duplicate that was answered from the session table without changing state. */
   readonly repeated: boolean;
 }
 
-/** State and sessions as plain data: what a checkpoint holds (C2, S3). Sorted, so that equal states give equal texts. */
+/** The state and sessions as plain data, for checkpoints (C2, S3). Sorted, so that equal states serialize identically. */
 export interface MachineDump {
-  /** Key, value (null: absent, but its version goes on), version. */
+  /** Tuples of key, value (null for a deleted key) and version. */
   readonly items: readonly (readonly [string, string | null, number])[];
-  /** Session, its last sequence number, and the reply to it. */
+  /** Tuples of session, last sequence number and last reply. */
   readonly sessions: readonly (readonly [SessionId, number, OperationResult])[];
 }
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Machine {
   private readonly items = new Map<string, Item>();
   private readonly sessions = new Map<SessionId, SessionEntry>();
-  /** The parts of all items and sessions, by exclusive or: the order of changes leaves no trace. */
+  /** XOR of the digests of all items and sessions, so the order of changes does not matter. */
   private sum: Digest = { high: 0, low: 0 };
 
   get(key: string): { readonly value: string; readonly version: number } | undefined {
@@ -44,23 +43,22 @@ export class Machine {
     return item?.value === undefined ? undefined : { value: item.value, version: item.version };
   }
 
-  /** The present keys with value and version, in order of the keys. */
+  /** Returns the existing keys with their values and versions, sorted by key. */
   contents(): readonly (readonly [string, string, number])[] {
     const present = [...this.items].filter(([, i]) => i.value !== undefined);
     return present.map(([k, i]) => [k, i.value!, i.version] as const).sort((a, b) => (a[0] < b[0] ? -1 : 1));
   }
 
-  /** The last request of a session that took effect, and its reply. */
+  /** Returns the session's last applied sequence number and its reply. */
   session(session: SessionId): { readonly sequence: number; readonly result: OperationResult } | undefined {
     return this.sessions.get(session);
   }
 
-  /** The digest of state and sessions. */
   digest(): number {
     return digestValue(this.sum);
   }
 
-  /** S2: a command with a number not above the session's last returns the stored reply and changes nothing. `dedup` false: rule off. */
+  /** S2: a command whose sequence number was already applied returns the stored reply and changes nothing, unless `dedup` is false. */
   apply(command: Command, dedup: boolean): CommandOutcome {
     const last = this.sessions.get(command.session);
     if (dedup && last !== undefined && command.sequence <= last.sequence) return { result: last.result, repeated: true };
@@ -69,19 +67,19 @@ export class Machine {
     return { result, repeated: false };
   }
 
-  /** What the operation would return now; changes nothing. */
+  /** Returns the result that the operation would have, without changing state. */
   peek(operation: Operation): OperationResult {
     return operation.op === 'get' ? this.run(operation) : this.clone().run(operation);
   }
 
-  /** Everything, as plain data. `sessions` false: rule S3 off. */
+  /** Exports the state as plain data. Passing false omits the sessions, which disables rule S3. */
   dump(sessions = true): MachineDump {
     const items = [...this.items].map(([k, i]) => [k, i.value ?? null, i.version] as const).sort((a, b) => (a[0] < b[0] ? -1 : 1));
     const table = [...this.sessions].map(([id, s]) => [id, s.sequence, s.result] as const).sort((a, b) => a[0] - b[0]);
     return { items, sessions: sessions ? table : [] };
   }
 
-  /** Becomes what the dump says; what was there is gone. */
+  /** Replaces the entire state with the dump. */
   load(dump: MachineDump): void {
     this.items.clear();
     this.sessions.clear();

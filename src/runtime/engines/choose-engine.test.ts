@@ -13,7 +13,7 @@ import { chooseEngine, violatesWithAllRulesOn } from './choose-engine.ts';
 import { loadEngine } from './load.ts';
 import { NEEDS_ENGINE_3, STALE_READ } from './testing.ts';
 
-/** The chosen engine, or the error. */
+/** Returns the chosen engine version or the error message. */
 async function chosen(...texts: string[]): Promise<number | string> {
   const choice = await chooseEngine(texts);
   return choice.ok ? choice.value.engine : choice.error;
@@ -26,10 +26,10 @@ describe('a text that names its engine', () => {
 
   it('never falls back', async () => expect(await chosen(withEngine(NEEDS_ENGINE_3))).toMatch(/^Line 7: .* did not come/));
 
-  it('gets errors with its own line numbers', async () =>
+  it('reports errors with the original line numbers', async () =>
     expect(await chosen('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
 
-  it('is refused if the engine is unknown, before any newer syntax is reported', async () => {
+  it('is rejected if the engine is unknown, before any newer syntax is reported', async () => {
     expect(await chosen('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3 or .* Update Synod/);
     expect(await chosen('engine 2')).toMatch(/^Engine 2 is unknown/);
   });
@@ -38,7 +38,7 @@ describe('a text that names its engine', () => {
     'engine 3\nrun 1ms',
     'engine 3\r\ncluster 3 seed=8 clients=1\r\nrun 1ms',
     '{"format":"synod-scenario","version":1,"engine":3,"steps":[{"comment":"first"},{"runUntil":"leader"}]}',
-  ])('takes another seed: %j', async (text) =>
+  ])('accepts a seed override: %j', async (text) =>
     expect(await chooseEngine([text], { seed: 77 })).toMatchObject({
       value: { engine: 3, runs: [{ course: { header: { config: { seed: 77 } } } }] },
     }),
@@ -54,7 +54,7 @@ describe('a text that names its engine', () => {
 describe('the lax parser of engine 3', () => {
   const start = 'cluster 3 exact\ntimeout n1\nrun until leader n1\ncommand x=1 to n1\nrun until proposal 1\n';
 
-  it.each(['drop Accept 2 1', 'drop Accept please x=1'])('never sees the half-read line %j', async (line) => {
+  it.each(['drop Accept 2 1', 'drop Accept please x=1'])('never receives the line %j, which it would misparse', async (line) => {
     expect((await loadEngine(3)).traces.walk({ name: '', text: start + line }).end).toBeGreaterThan(0);
     expect(await chosen(start + line)).toMatch(/^Line 6: found/);
     expect(await chosen(withEngine(start + line, 3))).toMatch(/^Line 7: found/);
@@ -102,7 +102,7 @@ describe('the fallback', () => {
     expect(await chosen(text)).toMatch(/does not hold .* violates I10 with all rules on/);
   });
 
-  it('counts an unsafe setting as a rule that is off only from the moment when it is set', () => {
+  it('treats an unsafe setting as a disabled rule only after it is set', () => {
     const journal = [{ event: 10, at: 0, input: { kind: 'set', field: 'syncPolicy', value: 'early' } }] as const;
     const run = { header: { config: DEFAULT_CONFIG }, journal };
     expect([5, 15].map((event) => violatesWithAllRulesOn(run, { event }))).toEqual([true, false]);

@@ -42,7 +42,7 @@ interface ParsedText {
   readonly scenario: Scenario;
 }
 
-/** Newest first, which is the order of the fallback. */
+/** Legacy engines, newest first, which is the fallback order. */
 const EARLIER_ENGINES = FROZEN_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
 
 /** Returns an error message if this version of Synod does not have the engine; otherwise null. */

@@ -34,7 +34,7 @@ export function unsupportedByEngine3({ blocks }: Scenario): string | null {
   return null;
 }
 
-/** Spells a condition so that engine 3 reads all of it, or rejects the condition. */
+/** Rewrites a condition in a form that engine 3 parses completely, or returns an error. */
 export function conditionForEngine3(text: string): Result<string> {
   const condition = parseCondition(text);
   if (!condition.ok) return condition;

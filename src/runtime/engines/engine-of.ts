@@ -1,7 +1,9 @@
-// Which engine made a trace, by its first line.
 import { ENGINE_VERSION, TRACE_FORMAT } from '../../core/trace/version.ts';
 
-/** The engine that a trace names in its first line. A text that is no trace, or a broken one, is for today’s, which says what is wrong. */
+/**
+ * Returns the engine version in a trace's first line. Falls back to the current engine for other or malformed text, so that it reports the
+ * error.
+ */
 export function engineOf(text: string): number {
   if (!isTrace(text)) return ENGINE_VERSION;
   try {
@@ -12,7 +14,7 @@ export function engineOf(text: string): number {
   }
 }
 
-/** Whether a text is meant as a trace, and not as a scenario: by its first line, whose fields may stand in any order. */
+/** Distinguishes a trace from a scenario by the format name in the first line, regardless of field order. */
 export const isTrace = (text: string): boolean => firstLine(text).includes(`"${TRACE_FORMAT}"`);
 
 function firstLine(text: string): string {

@@ -1,9 +1,8 @@
-// What an engine gives to the rest of Synod, and what it is given. The page’s worker, the exports and the command line reach every engine through
-// this interface: today’s (src/runtime/host/engine.ts), and the frozen ones of earlier versions (`engine-N.frozen.js`), which are files with exactly these exports.
-//
-// Frozen files are never built again. So whatever stands here, and all that goes through it (the page’s protocol, frames, the store, event
-// records), may only be extended: a field may be added where a frozen engine does not look, and what it gives may lack the newer fields. Nothing
-// is renamed, removed, or given another meaning.
+// The interface through which the worker, the exports and the CLI use every engine: the current engine (src/runtime/host/engine.ts) and the
+// frozen legacy engines (`engine-N.frozen.js`), which have exactly these exports.
+// Frozen files are never rebuilt, so this interface and all data that crosses it (the page protocol, frames, the store, event records) may
+// only be extended. Fields may be added where frozen engines ignore them, and their output may lack newer fields. Never rename, remove or
+// redefine a field.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { AnyRecord, Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
@@ -13,11 +12,11 @@ import type { Course } from '../../core/trace/exports/executed.ts';
 import type { Frame } from '../../core/view/frame.ts';
 
 export interface Engine {
-  /** The version of its behaviour. */
+  /** Version of the engine's behavior. */
   readonly engine: number;
-  /** The types of requests that its host knows (src/runtime/host/protocol.ts). */
+  /** Request types that this engine's host supports (src/runtime/host/protocol.ts). */
   readonly requests: readonly string[];
-  /** Its end of the page’s protocol. */
+  /** Creates the worker side of the page protocol. */
   readonly makeHost: (deps: EngineDeps) => Host;
   readonly traces: Traces;
 }
@@ -27,47 +26,47 @@ export interface Host {
 }
 
 export interface EngineDeps {
-  /** The runs that are kept; their stores are always today’s. */
+  /** Opens the library of stored runs. Storage always uses the current implementation. */
   readonly openLibrary: (home: string) => Library;
-  /** Takes what the host says to the page. */
+  /** Posts a message to the page. */
   readonly post: (message: { readonly type: string }) => void;
-  /** Real time in ms. */
+  /** Real time in milliseconds. */
   readonly now: () => number;
-  /** Resolves after so many ms of real time; 0: as soon as messages that wait have been heard. */
+  /** Resolves after a real-time delay. A delay of 0 yields until pending messages have been handled. */
   readonly sleep: (millis: number) => Promise<void>;
-  /** A bug that is nobody’s answer. */
+  /** Reports an unexpected error that is not tied to a request. */
   readonly failed: (error: unknown) => void;
 }
 
 /**
- * What can be asked of a trace by its text alone. Long work is done in parts, so that whoever asked can pause, say how far it is, or stop. What
- * cannot be done is refused: an error whose name is `Refused` and whose message is a sentence for a person.
+ * Operations on a trace's text. Long operations are generators, so the caller can pause, report progress or cancel. Invalid input throws an
+ * error named `Refused` with a user-facing message.
  */
 export interface Traces {
-  /** Executes every branch again and compares the digests. */
+  /** Replays every branch and compares the digests. */
   readonly verify: (source: Source) => Work<Verified>;
-  /** The run in words: its landmarks, or every event. */
+  /** Describes the run's landmark events, or all events. */
   readonly show: (source: Source, options: { readonly events: boolean }) => Work<Shown>;
-  /** The run as a text for another tool. */
+  /** Exports the run in another tool's format. */
   readonly write: (source: Source, options: WriteOptions) => Work<void>;
-  /** Who judges traces by this challenge. */
+  /** Returns a function that grades traces against this challenge. */
   readonly grader: (challenge: Challenge) => (source: Source) => Work<Grade>;
-  /** The run from its beginning, for whoever draws it. */
+  /** Returns a cursor at the start of the run, for rendering. */
   readonly walk: (source: Source) => Walker;
 }
 
-/** A trace, or a scenario as the run that it opens with. */
+/** The input of a trace operation: a trace, or a scenario whose initial run is used. */
 export interface Source {
-  /** What a refusal calls it. */
+  /** Name used in error messages. */
   readonly name: string;
   readonly text: string;
-  /** By name or number, as a person says it, or by its id; null, or none: the current one. */
+  /** Branch name or number as typed by the user, or a branch ID. Defaults to the current branch. */
   readonly branch?: string | number | null;
 }
 
 export type Work<T> = Generator<Part, T>;
 
-/** A piece of the text, perhaps an empty one, and how many events are behind it. */
+/** A chunk of output text, possibly empty, with progress in events. */
 export interface Part {
   readonly text: string;
   readonly done: EventNumber;
@@ -80,64 +79,64 @@ export interface Verified {
 }
 
 export interface Shown {
-  /** No invariant is broken, and no digest differs. */
+  /** True if no invariant is violated and all digests match. */
   readonly sound: boolean;
 }
 
 export interface WriteOptions {
-  /** The id of one of `EXPORTS`. */
+  /** ID of an export format. */
   readonly format: string;
-  /** The stretch of one row of metrics. */
+  /** Time interval covered by one row of metrics. */
   readonly every?: Micros;
-  /** Events from … to …; all where nothing is said. */
+  /** Range of events to export. Defaults to all events. */
   readonly from?: EventNumber;
   readonly to?: EventNumber;
 }
 
 export interface Challenge {
-  /** Where traces must start: the text of a scenario, or of a trace that ends there (engine 3 knows none). */
+  /** Required starting state: a scenario, or a trace that ends there. Engine 3 supports only scenarios. */
   readonly scenario: string;
-  /** The ready world that it is, of which each engine has its own text; null: none. */
+  /** ID of the built-in scenario, whose text differs per engine, or null. */
   readonly world: string | null;
-  /** Conditions of the scenario language. */
+  /** Goals as conditions of the scenario language. */
   readonly goals: readonly string[];
   readonly by: Micros | null;
 }
 
 export interface Grade {
-  /** As the trace says. */
+  /** The author named in the trace. */
   readonly author: string;
   readonly verdict: 'passed' | 'failed' | 'refused';
-  /** Acts after the scenario's own. */
+  /** Number of actions after the scenario's own. */
   readonly acts: number;
   /** When each goal was first reached. */
   readonly goals: readonly { readonly goal: string; readonly event: EventNumber | null; readonly at: Micros | null }[];
   readonly why: string;
 }
 
-/** Says what is being done, and how far it is. */
+/** Progress callback that receives a status message and the amount of work done. */
 export type Say = (says: string, done: number, total: number) => void;
 
-/** A run at one moment, which goes on and never back. */
+/** A forward-only cursor over a run. */
 export interface Walker {
   readonly title: string;
   /** The header and inputs of the run. The configuration has only the settings that this engine knows. */
   readonly course: Course;
   /** The current state: the first violation so far, and the digest. */
   readonly moment: { readonly violation: Violation | null; readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> };
-  /** How many events are behind it, and the time of the last. */
+  /** Number of events executed so far and the time of the last event. */
   readonly event: EventNumber;
   readonly at: Micros;
-  /** How many events the run has. */
+  /** Total number of events in the run. */
   readonly end: EventNumber;
-  /** Goes on to just after so many events. */
+  /** Advances until `event` events have been executed. */
   readonly to: (event: EventNumber, say: Say) => void;
-  /** Executes the next event; null where there is none. */
+  /** Executes the next event. Returns null if there is none. */
   readonly on: () => AnyRecord | null;
-  /** The event just executed, in words; null before the first. */
+  /** Describes the last executed event. Returns null before the first event. */
   readonly said: () => DescribedEvent | null;
   readonly nextAt: () => Micros | null;
   readonly frame: () => Frame;
-  /** Another at the same moment, which goes on by itself. */
+  /** Returns an independent cursor at the same position. */
   readonly fork: () => Walker;
 }

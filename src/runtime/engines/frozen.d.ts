@@ -1,2 +1,2 @@
-// Frozen engines are built files. What they export is `Engine` (engine.ts), which load.ts says once for all of them.
+// Frozen engines are build artifacts without types. load.ts types their exports as `SimulatorEngine` (engine.ts).
 declare module '*.frozen.js';

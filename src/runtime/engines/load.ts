@@ -1,8 +1,8 @@
-// The frozen engines, each loaded when the first run asks for it; and which engine is the right one for a run.
+// Loads frozen engines on demand and selects the engine for a run.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { Engine } from './engine.ts';
 
-/** By version, rising. `npm run freeze` makes the file; its line here is written by hand. */
+/** Loaders by version. `npm run freeze` builds the file; add its entry here by hand. */
 const FROZEN: Readonly<Record<number, () => Promise<Engine>>> = {
   3: () => import('./engine-3.frozen.js'),
 };
@@ -17,5 +17,8 @@ export const loadEngine = (version: number): Promise<Engine> =>
     throw new Error(`Engine ${version} could not be loaded. Check the network connection and try again.`, { cause });
   });
 
-/** The version that executes a run of engine `made` as it was, or most like it: the first that is here from `made` on. Of a newer run, today’s says that it is. */
+/**
+ * Returns the oldest available engine whose version is at least `recordedVersion`. For a run from a newer engine, returns the current
+ * engine, which reports the mismatch.
+ */
 export const engineFor = (made: number): number => FROZEN_VERSIONS.find((v) => v >= made && v < ENGINE_VERSION) ?? ENGINE_VERSION;

@@ -1,4 +1,4 @@
-// What people write about a run: kept through reloads, kills, lost stores, forks and undo, carried by files, bounded, and never in the way.
+// Tests run metadata (title, author, notes and bookmarks): persistence, branching, trace files and limits.
 import { describe, expect, it } from 'vitest';
 import type { Bookmark } from '../../core/history/about.ts';
 import { config, Device, Page, SEEN_MILLIS } from './testing.ts';
@@ -13,7 +13,7 @@ const at = (page: Page, event: number, title = 'Look', text = 'What does n2 know
 const put = (page: Page, bookmark: Bookmark): Promise<Bookmark> => page.ask('put-bookmark', { bookmark });
 const crash = (node: number) => ({ input: { kind: 'crash' as const, node } });
 
-/** A page whose run has been played, written about, and has two bookmarks. */
+/** Opens a page whose run has been played and has metadata and two bookmarks. */
 async function written(device = new Device()): Promise<Page> {
   const page = await Page.open(device);
   await page.ask('play', { speed: 1 });
@@ -26,8 +26,8 @@ async function written(device = new Device()): Promise<Page> {
 }
 const said = ({ run: { title, author, notes, bookmarks, branches } }: Page) => ({ title, author, notes, bookmarks, branches });
 
-describe('what is written about a run', () => {
-  it('is told, each bookmark with the time of its moment, and playing goes on meanwhile', async () => {
+describe('run metadata', () => {
+  it('reports each bookmark with its time without pausing playback', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(900);
@@ -37,7 +37,7 @@ describe('what is written about a run', () => {
     expect(page.run.bookmarks).toEqual([{ ...at(page, 120), at: seen!.at }]);
   });
 
-  it('is there after a kill, and after a kill that emptied the database', async () => {
+  it('survives a crash, even if the database is emptied', async () => {
     const page = await written();
     const before = said(page);
     page.kill();
@@ -52,7 +52,7 @@ describe('what is written about a run', () => {
     expect(page.device.marker.marked?.title).toBe(ABOUT.title);
   });
 
-  it('is mended from the second copy where IndexedDB has lost it alone', async () => {
+  it('is restored from the backup journal when IndexedDB loses only the metadata', async () => {
     const page = await written();
     const before = said(page);
     page.kill();
@@ -63,7 +63,7 @@ describe('what is written about a run', () => {
     expect((await Page.open(page.device)).notices).toEqual([]);
   });
 
-  it('stays through forks, undo and branches; a moment that is shared has one bookmark', async () => {
+  it('survives forks and undo, with one bookmark per event shared between branches', async () => {
     const page = await written();
     await page.ask('seek', { event: 300 });
     const { forked } = await page.ask('input', crash(1));
@@ -85,7 +85,7 @@ describe('what is written about a run', () => {
     expect(page.run.bookmarks.map((b) => b.text)).toEqual(['Seen from the branch.', '']);
   });
 
-  it('is carried by a file, word for word', async () => {
+  it('round-trips through a trace file', async () => {
     const page = await written();
     await put(page, at(page, 200, '<img src=x onerror=alert(1)>', '“é∅” \ufffd \u{1f600}'));
     const before = said(page);
@@ -96,7 +96,7 @@ describe('what is written about a run', () => {
     expect(said(page)).toEqual(before);
   });
 
-  it('a bookmark beyond the last equal digest of a file is not lost: its words are in the notes', async () => {
+  it('moves a bookmark beyond the last matching digest into the notes', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(4500);
@@ -110,7 +110,7 @@ describe('what is written about a run', () => {
     expect(page.run.notes).toBe('Bookmark at event 1500, “Later”: Here it is decided.');
   });
 
-  it('a bookmark that is removed is handed over, to be put back', async () => {
+  it('returns a removed bookmark so that it can be restored', async () => {
     const page = await written();
     const before = page.run.bookmarks;
     const [first] = before;
@@ -120,7 +120,7 @@ describe('what is written about a run', () => {
     expect(page.run.bookmarks).toEqual(before);
   });
 
-  it('is refused where it does not fit, with a sentence, and nothing changes', async () => {
+  it('rejects invalid values with a message and changes nothing', async () => {
     const page = await written();
     const before = said(page);
     const b = at(page, 120);
@@ -137,7 +137,7 @@ describe('what is written about a run', () => {
     await expect(put(page, at(page, 250))).rejects.toThrow('The run has 200 bookmarks; remove one before you add another.');
   });
 
-  it('cannot be changed where the run is open in another tab', async () => {
+  it('cannot be changed while the run is open in another tab', async () => {
     const page = await written();
     page.device.mine = false;
     const other = await Page.open(page.device);

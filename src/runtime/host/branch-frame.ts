@@ -1,4 +1,4 @@
-// A branch as the page sees it: where it begins and ends, and what was done differently.
+// Summarizes a branch for the page: its fork point, its tip and the input that made it diverge.
 import type { Branch } from '../../core/history/branch.ts';
 import { doneAtFork } from '../../core/history/parting.ts';
 import type { Timeline } from '../../core/history/timeline.ts';

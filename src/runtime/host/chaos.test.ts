@@ -1,5 +1,5 @@
-// Whole random runs through the barrier: every feature, every fault, logs cut at their heads, nodes added. Killed at any commit, the run is
-// found again with the disks that it had; without its journal, it goes on from what the stored disks hold.
+// Runs random scenarios with all features and faults through the storage barrier. A run killed at any commit must reopen with the same
+// disks, and a run without its journal must continue from its stored disks.
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -21,14 +21,14 @@ beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
 });
 
-/** What is stored in the stand-in for IndexedDB; the rest as in any device. */
+/** A test device that stores runs in a fake IndexedDB. */
 class IndexedDevice extends Device {
   override platform(): Platform {
     return { ...super.platform(), durable: async () => this.wrap(await openIndexedDb({ name: 'chaos' })) };
   }
 }
 
-/** Dies at a commit: made and never told, or never made. */
+/** Simulates a crash after `commits` commits. The next commit never resolves, and is written only if `writesLast` is set. */
 function killer(commits: number, made: boolean): { readonly wrap: (d: Durable) => Durable; readonly dead: Promise<void> } {
   let left = commits;
   let die: () => void = () => undefined;
@@ -46,7 +46,7 @@ function killer(commits: number, made: boolean): { readonly wrap: (d: Durable) =
   return { wrap, dead };
 }
 
-/** Lives the run of a seed in a store until it ends, or for so many events. */
+/** Executes a seed's random run against a store, until it ends or reaches `events` events. */
 async function live(device: Device, header: RunHeader, seed: number, events: number, mayAct: (input: Input) => boolean): Promise<LiveRun> {
   const { store } = await openWith(device.platform(), { replay: () => Promise.resolve({ ok: false, why: 'There is nothing yet.' }) });
   const watch = new Watch();
@@ -80,7 +80,7 @@ describe.each([
   ['memory', () => new Device()],
   ['IndexedDB', () => new IndexedDevice()],
 ] as const)('a random run in %s, killed at a random commit', (kind, make) => {
-  it('is found again, with every disk as it is stored', { tags: ['slow'] }, async () => {
+  it('reopens with every disk matching the store', { tags: ['slow'] }, async () => {
     let truncated = 0;
     let added = 0;
     for (let seed = 1; seed <= (kind === 'memory' ? 60 : 20); seed++) {
@@ -105,7 +105,7 @@ describe.each([
 describe('the default world, with a checkpoint every 50 slots', () => {
   const busy = (change: Partial<Config> = {}): Config => config({ clients: 6, thinkMicros: 0, ...change });
 
-  it('stores what is on the disks, and little more than the last checkpoint and what came after it', { tags: ['slow'] }, async () => {
+  it("stores the disks' contents and little more than the last checkpoint and later rows", { tags: ['slow'] }, async () => {
     const page = await Page.open();
     await page.ask('open-config', { title: 'Busy', config: busy() });
     await page.ask('play', { speed: 100 });
@@ -126,7 +126,7 @@ describe('the default world, with a checkpoint every 50 slots', () => {
     expect(await again.ask('digest')).toEqual(digest);
   });
 
-  it('adding a node, and going back to before it was added, changes how many disks are stored', async () => {
+  it('changes the number of stored disks when a node is added or a branch predates it', async () => {
     const page = await Page.open();
     await page.ask('open-config', { title: 'Grows', config: busy() });
     await page.ask('play', { speed: 10 });
@@ -155,11 +155,11 @@ describe('the default world, with a checkpoint every 50 slots', () => {
   });
 });
 
-describe('without its journal', () => {
+describe('a run without its journal', () => {
   const nothingLost = ({ kind }: Input): boolean => kind !== 'lose-disk' && kind !== 'damage';
 
   for (const { seeds, label, tags } of seedRanges({ quick: 1, slow: 4, soak: 16 }))
-    it(`a run goes on from the checkpoints and logs on its disks, and no check fails: ${label}`, { tags }, async () => {
+    it(`continues from the checkpoints and logs on its disks without violations: ${label}`, { tags }, async () => {
       for (const seed of seeds) {
         const device = new Device();
         const header = { config: { ...drawConfig(seed, []), checkpointEvery: 5, battery: false } };

@@ -1,5 +1,5 @@
-// Requests as they come from the page: checked for their form before anything is done, so that a handler meets what its types say. The inputs,
-// which are journalled, are checked by the schema of the journal itself.
+// Validates requests from the page before a handler runs, so handlers can rely on their types. Inputs are validated by the journal's
+// schema.
 import * as v from 'valibot';
 import { ok, type Result } from '../../base/result.ts';
 import {
@@ -119,7 +119,7 @@ const requestSchema = v.variant('type', [
   alone('painted'),
 ]);
 
-/** The request, or a sentence that names the place, the found and the expected. */
+/** Returns the validated request, or an error naming the invalid field, its value and the expected value. */
 export function checkRequest(found: unknown): Result<Request> {
   const checked = check(requestSchema as v.GenericSchema<unknown, Request>, 'The request', found);
   return checked.ok ? ok(checked.value) : checked;

@@ -1,11 +1,11 @@
-// Branches removed and had back, and compared: where they part, what follows from it, what has come of each; stored, and carried by a trace.
+// Tests comparing, removing and restoring branches, and saving them to storage and traces.
 import { describe, expect, it } from 'vitest';
 import type { Comparison } from './protocol.ts';
 import { Page, SCENARIO } from './testing.ts';
 
 const CALM = `${SCENARIO}run until leader\n`;
 
-/** A first run, and a branch from its 200th event or so, in which the leader crashes. */
+/** Creates a run and a branch, forked at about event 200, in which the leader crashes. */
 async function forked(): Promise<{ page: Page; ids: readonly [number, number]; fork: number }> {
   const page = await Page.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
   await page.ask('run-until', { condition: 'acknowledged 6', speed: null });
@@ -24,8 +24,8 @@ async function frameOf(page: Page): Promise<Page['frame']['frame']> {
 
 const compare = (page: Page, branches: readonly [number, number]): Promise<Comparison> => page.ask('compare-branches', { branches });
 
-describe('comparing', () => {
-  it('finds where two branches part, what follows, and what has come of each', async () => {
+describe('comparing branches', () => {
+  it('reports the divergence point, the first differing event and each outcome', async () => {
     const { page, ids, fork } = await forked();
     const c = await compare(page, ids);
     expect(c.parts).toBe(fork);
@@ -37,7 +37,7 @@ describe('comparing', () => {
     expect(second.acts).toMatchObject([{ event: fork, text: expect.stringMatching(/^Crash n\d$/) }]);
     expect(second.events[0]).toMatchObject({ event: fork, topics: expect.arrayContaining(['fault']) });
     expect(c.common.last.at(-1)!.event).toBe(fork - 1);
-    // What follows: not the act itself, and not the same.
+    // The first differing event is a consequence of the action, not the action itself.
     const [left, right] = [first, second].map((s) => s.events.find((e) => e.event === s.differs)!);
     expect(left!.text).not.toBe(right!.text);
     expect(right!.event).toBeGreaterThan(fork);
@@ -47,12 +47,12 @@ describe('comparing', () => {
     const crashed = second.end.nodes.find((n) => n.status === 'crashed')!;
     expect(crashed.digest).toBe('');
     expect(first.end.nodes[0]!.digest).toMatch(/^[0-9a-f]{14}$/);
-    // The other way round it is the same, the sides exchanged.
+    // Swapping the arguments only swaps the sides.
     const turned = await compare(page, [ids[1], ids[0]]);
     expect(turned.sides[1]).toEqual(first);
   });
 
-  it('says where two do not part: the same act twice, or one that is merely longer', async () => {
+  it('reports no divergence when both branches have the same action or one is only longer', async () => {
     const { page, ids, fork } = await forked();
     await page.ask('switch-branch', { branch: ids[0] });
     await page.ask('seek', { event: fork });
@@ -66,11 +66,11 @@ describe('comparing', () => {
     await expect(compare(page, [ids[0], 99])).rejects.toThrow('There is no branch 99.');
   });
 
-  it('that takes long says how far it is, lets the run go on, and can be stopped', async () => {
+  it('reports progress without blocking the run, and can be stopped', async () => {
     const page = await Page.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
     await page.ask('run-until', { condition: 'acknowledged 400', speed: null });
     await page.ask('seek', { event: 100 });
-    // No effect for as long as nobody needs it.
+    // This setting has no effect until a client times out.
     const { forked: other } = await page.ask('input', { input: { kind: 'set', field: 'clientTimeoutMicros', value: 900_000 } });
     await page.ask('run-until', { condition: 'acknowledged 400', speed: null });
     await page.ask('run-until', { condition: 'acknowledged 400', speed: null });
@@ -87,8 +87,8 @@ describe('comparing', () => {
   });
 });
 
-describe('removing', () => {
-  it('takes all that leave from a branch with it; had back, they are as they were, in the store as well', async () => {
+describe('removing branches', () => {
+  it('removes descendants too, and restores them unchanged in memory and in storage', async () => {
     const { page, ids } = await forked();
     await page.ask('seek', { event: page.run.tipEvent - 5 });
     await page.ask('input', { input: { kind: 'heal' } });
@@ -113,7 +113,7 @@ describe('removing', () => {
     expect(await again.ask('digest')).toEqual(tip);
   });
 
-  it('a trace carries the tree: names, forks and acts, to the byte', async () => {
+  it('preserves branch names, forks and actions exactly in a trace', async () => {
     const { page, ids } = await forked();
     await page.ask('rename-branch', { branch: ids[1], name: 'Without its leader' });
     const { text } = await page.ask('save');

@@ -1,5 +1,5 @@
-// Two branches of a run compared by executing both again: where they part, the first event that follows from it, and what has come of each.
-// Everything that belongs to the run is taken in `beginComparison`; the work itself goes on copies, so that the run may go on meanwhile.
+// Compares two branches by replaying both, to find the divergence point, the first differing event and each outcome. `beginComparison`
+// copies the state it needs, so the run can continue during the comparison.
 import { printDigest } from '../../base/digest.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
@@ -13,14 +13,14 @@ import { firstOtherSlot, outcomeOf } from './outcome.ts';
 import type { ComparedSide, Comparison } from './protocol.ts';
 import { inWords } from './words.ts';
 
-/** Events shown: of the common run, after the parting, and around the first event that follows from it. */
+/** Number of events shown before the divergence, after it, and around the first differing event. */
 const BEFORE = 3;
 const AFTER_PARTING = 4;
 const AROUND = 3;
 const ACTS_SHOWN = 5;
-/** Events of one side that are shown at most, but for those around what follows. */
+/** Maximum events shown per side, excluding those around the first differing event. */
 const MOST_SHOWN = 12;
-/** Events on each side between two yields. */
+/** Events replayed per side between yields. */
 const PIECE = 100;
 
 export interface CompareProgress {
@@ -28,20 +28,20 @@ export interface CompareProgress {
   readonly total: number;
 }
 
-/** One side while it is followed. */
+/** Replay state of one of the compared branches. */
 interface Walker {
   readonly branch: Branch;
   readonly journal: readonly JournalEntry[];
   readonly tip: EventNumber;
   readonly moment: Moment;
   readonly events: DescribedEvent[];
-  /** The last few that are not among them. */
+  /** The most recent events not yet added to `events`. */
   recent: DescribedEvent[];
   readonly end: Moment;
   readonly meanwhile: Moment;
 }
 
-/** Takes what the comparison needs of the timeline; the generator that it gives needs it no longer. */
+/** Copies the required state from the timeline, so the returned generator is independent of it. */
 export function beginComparison(t: Timeline, a: Branch, b: Branch): Generator<CompareProgress, Comparison> {
   const parting = partingOf(a, b);
   const until = Math.min(a.tipAt, b.tipAt);
@@ -63,7 +63,7 @@ function* compare(sides: readonly [Walker, Walker], parting: EventNumber, until:
   const common = stepTo(a, parting);
   stepTo(b, parting);
   const digest = a.moment.world.digest();
-  // Equal by the rules; were it otherwise, the engine would not be the same twice.
+  // A mismatch here means that the engine is not deterministic.
   if (digest !== b.moment.world.digest())
     throw new Error(`the branches differ before event ${parting}, where neither has an input of its own`);
   const ends = parting >= Math.min(a.tip, b.tip);
@@ -94,7 +94,7 @@ const sideOf = (s: Walker, parting: EventNumber, differs: EventNumber | null): C
   };
 };
 
-/** The numbers of the first events that differ, acts aside; null: as far as both go there is none. */
+/** Returns the numbers of the first events that differ, ignoring user actions, or null if none differ. */
 function* firstConsequence(a: Walker, b: Walker, parting: EventNumber): Generator<CompareProgress, [EventNumber, EventNumber] | null> {
   const total = Math.min(a.tip, b.tip) - parting;
   for (let n = 1; ; n++) {
@@ -112,10 +112,10 @@ function* firstConsequence(a: Walker, b: Walker, parting: EventNumber): Generato
   }
 }
 
-// By what a person would see of it: numbers of events and messages are shifted by an act.
+// Compares only visible fields, because a user action shifts event and message numbers.
 const sameEvent = (a: DescribedEvent, b: DescribedEvent): boolean => a.at === b.at && a.actor === b.actor && a.text === b.text;
 
-// On to the next event that is no act; acts on the way are kept.
+// Advances to the next event that is not a user action, recording any actions passed.
 function nextOfWorld(s: Walker): DescribedEvent | null {
   for (;;) {
     if (s.moment.event >= s.tip) return null;
@@ -126,7 +126,7 @@ function nextOfWorld(s: Walker): DescribedEvent | null {
   }
 }
 
-// An event that the other side has too: kept near the parting, otherwise for as long as something may follow.
+// Records an event common to both sides: permanently if near the divergence, otherwise in the `recent` buffer.
 function pass(s: Walker, event: DescribedEvent, parting: EventNumber): void {
   if (event.event < parting + AFTER_PARTING && s.events.length < AFTER_PARTING) s.events.push(event);
   else s.recent = [...s.recent.slice(1 - AROUND), event];

@@ -1,9 +1,9 @@
-// Frozen engines keep the names of their time. What the page reads under another one today is given its present name here, and nowhere else.
+// Frozen engines use older field names. This is the only module that maps them to the current names.
 import { withAllSettings } from '../../core/trace/upgrade.ts';
 import type { CountersFrame, Frame } from '../../core/view/frame.ts';
 import type { FromWorker } from './protocol.ts';
 
-/** What a host of an earlier engine says, as today’s would say it. */
+/** Converts a message from a legacy engine's host to the current format. */
 export function inTodaysNames(message: FromWorker): FromWorker {
   if (message.type === 'run') {
     const { reigns } = message.run as unknown as { readonly reigns?: typeof message.run.leaderSpans };
@@ -12,7 +12,7 @@ export function inTodaysNames(message: FromWorker): FromWorker {
   return message.type === 'frame' ? { ...message, frame: todaysFrame(message.frame) } : message;
 }
 
-/** Settings that the engine does not have get the values that describe what it does. */
+/** Fills in settings that a legacy engine lacks with values that match its behavior. */
 export function todaysFrame(frame: Frame): Frame {
   const config = withAllSettings(frame.config);
   const unknownSettings = Object.keys(config).filter((name) => !(name in frame.config));

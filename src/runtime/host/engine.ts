@@ -1,4 +1,4 @@
-// Today’s engine, as the rest of Synod sees engines. `npm run freeze` builds this file, with all that it needs, into a frozen one.
+// The current implementation of the `Engine` interface. `npm run freeze` bundles this file and its dependencies into a frozen engine.
 import type { Engine } from '../engines/engine.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { handlers } from './handlers.ts';

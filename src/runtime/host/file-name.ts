@@ -1,4 +1,4 @@
-// A run's title as the name of a file: letters, digits and hyphens, on every system the same.
+// Converts a run's title to a portable file name of letters, digits and hyphens.
 
 export const fileName = (title: string): string =>
   title

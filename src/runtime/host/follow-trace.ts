@@ -1,6 +1,5 @@
-// A trace file opened by re-execution, its digests compared on the way: the run is the same to the byte, or it is followed to the last digest
-// that is equal, and a sentence says so; where the file has none for a long way, it says that too. And the other way: a timeline with the digests
-// that its file carries.
+// Opens a trace by replaying it and verifying its digests. On a mismatch, the run is truncated at the last matching digest. The user is
+// notified of truncation and of long ranges without digests. Also collects a timeline's digests for writing a trace.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -15,14 +14,13 @@ import { optionsFor, Watch } from './live-run.ts';
 export interface Followed {
   readonly timeline: Timeline;
   readonly watch: Watch;
-  /** How far, where not to the end. */
+  /** Explains which part of the run could not be replayed or verified, or null. */
   readonly note: string | null;
 }
 
-/** Told from time to time how far it is. */
 type Seen = (progress: RestoreProgress) => void;
 
-/** Refused where its first digest differs. `stopped`: whether the person has had enough of it. */
+/** Replays a trace file. Fails if its first digest differs. `stopped` returns true once the user has canceled. */
 export async function followTrace(
   queue: SerialQueue,
   file: TraceFile,
@@ -60,13 +58,13 @@ async function follow(
   return restored.ok ? ok({ timeline: restored.value, watch, comparison }) : restored;
 }
 
-/** What is executed beside what the file says of it. */
+/** Compares replayed states with the digests in the file. */
 class Comparison {
-  /** The branch at hand need not be gone on with: it differs. */
+  /** True once the branch being replayed has a mismatch, so its replay can stop. */
   enough = false;
   private readonly file: TraceFile;
   private readonly expected: ReadonlyMap<number, ReadonlyMap<number, number>>;
-  /** Per branch, the last event at which it was equal. */
+  /** Last event with a matching digest, by branch ID. */
   private readonly equal = new Map<number, number>();
   private readonly different = new Set<number>();
   private branch = -1;
@@ -90,7 +88,7 @@ class Comparison {
     }
   }
 
-  /** Up to where each branch can be trusted that cannot be to its tip. */
+  /** Returns the last verified event of each branch that has a mismatch. */
   reached(): ReadonlyMap<number, number> {
     const reached = new Map<number, number>();
     for (const b of this.file.run.branches) if (this.different.has(b.id)) reached.set(b.id, this.equal.get(b.id) ?? b.forkEvent);
@@ -98,7 +96,7 @@ class Comparison {
   }
 }
 
-// A branch that leaves where another cannot be trusted any more goes, and so does one of which nothing is left.
+// Truncates the run to its verified events. Drops branches that fork after that point or become empty.
 function shortened(run: Run, reached: ReadonlyMap<number, number>): Run {
   const kept = new Map<number, RunBranch>();
   for (const b of run.branches) {
@@ -146,13 +144,13 @@ function noteOnShort(file: TraceFile, t: Timeline): string | null {
   const short = file.run.branches.find((b) => (t.branches.get(b.id)?.tipEvent ?? -1) < b.tip);
   if (short === undefined) return null;
   const branch = t.branches.get(short.id);
-  if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // the fault that the file is there to show
+  if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // The trace was saved to show this failure.
   return `“${short.name}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${otherEngine(file)}`;
 }
 
 /**
- * The run as a file carries it: digests at intervals, at most so many a branch, and at every tip. A branch that halted is written one event
- * longer, so that it halts again.
+ * Returns the run and digests to write to a trace: periodic digests, thinned toward `maxDigests` per branch, and one at each tip. A halted
+ * branch is written one event longer so that it halts again on replay.
  */
 export function tracedRun(
   t: Timeline,
@@ -177,7 +175,7 @@ export function tracedRun(
 
 function digestsOf(branch: Branch, tip: Moment, atMost: number): readonly DigestAt[] {
   const before = branch.digests.filter((d) => d.event < tip.event);
-  // So far apart as a file may have them, at most: the last one is followed by the tip, and it may be nearly one distance away.
+  // Stay within `MAX_DIGEST_GAP`, allowing for the tip being up to one more interval after the last digest.
   const distance = before.length < 2 ? MAX_DIGEST_GAP : before[1]!.event - before[0]!.event;
   const every = Math.max(1, Math.min(Math.ceil(before.length / atMost), Math.floor(MAX_DIGEST_GAP / distance) - 1));
   const kept = before.filter((_, i) => (i + 1) % every === 0);

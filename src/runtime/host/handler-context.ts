@@ -1,15 +1,15 @@
-// What handlers share: the run that is open, or a sentence; and an act in the queue after which the page is told.
+// Helpers shared by the request handlers.
 import type { HandlerContext } from './host.ts';
 import { Refused } from './refused.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** @throws Refused where none is. */
+/** Returns the open run, or throws if there is none. */
 export function openRun(context: HandlerContext): LiveRun {
   if (context.run === null) throw new Refused('No run is open yet.');
   return context.run;
 }
 
-/** Does `task` in the queue on the run that is open then; what is shown has changed afterwards. */
+/** Queues a task that modifies the open run, then notifies the page. */
 export function changing<T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> {
   return context.queue.run(async () => {
     try {
@@ -21,11 +21,11 @@ export function changing<T>(context: HandlerContext, task: (run: LiveRun) => Pro
   });
 }
 
-/** Does `task` in the queue, between two changes; nothing has changed afterwards. */
+/** Queues a read-only task on the open run. */
 export const looking = <T>(context: HandlerContext, task: (run: LiveRun) => Promise<T> | T): Promise<T> =>
   context.queue.run(() => task(openRun(context)));
 
-/** The value, or the refusal as the reply. */
+/** Returns the result's value, or throws its error so that it becomes the reply. */
 export function must<T>(result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }): T {
   if (!result.ok) throw new Refused(result.error);
   return result.value;

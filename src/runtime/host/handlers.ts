@@ -1,4 +1,4 @@
-// Who handles which request.
+// Maps each request type to its handler.
 import { about, putBookmark, removeBookmark } from './on-about.ts';
 import { input, switchBranch, undo } from './on-acts.ts';
 import { assignment, goals } from './on-assignment.ts';

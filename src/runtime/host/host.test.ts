@@ -1,4 +1,4 @@
-// The host as the page sees it: one reply to every request, time both ways, acts, branches, runs opened and saved, and what is stored.
+// Tests the engine host through the page's request interface.
 import { describe, expect, it, vi } from 'vitest';
 import { assertNever } from '../../base/assert.ts';
 import { World } from '../../core/sim/world.ts';
@@ -9,7 +9,7 @@ const { step } = World.prototype;
 const crash = (node: number) => ({ input: { kind: 'crash', node } }) as const;
 
 describe('playing', () => {
-  it('begins the fallback where nothing is stored, and stands', async () => {
+  it('opens the fallback scenario, paused, when nothing is stored', async () => {
     const page = await Page.open();
     expect(page.run.title).toBe('A cluster');
     expect(page.run.storage.kind).toBe('indexeddb');
@@ -19,13 +19,13 @@ describe('playing', () => {
     expect(page.frame.frame.event).toBe(page.run.tipEvent);
   });
 
-  it('virtual time goes by at the speed asked for, whatever happens in it', async () => {
+  it('advances virtual time at the requested speed', async () => {
     const page = await Page.open();
     const begun = page.frame.shownAt;
     await page.ask('play', { speed: 0.5 });
     await page.pass(1000);
     expect(page.frame.frame.at).toBeLessThanOrEqual(begun + 500_000);
-    expect(page.frame.frame.nextAt!).toBeGreaterThan(begun + 490_000); // but for what is being painted
+    expect(page.frame.frame.nextAt!).toBeGreaterThan(begun + 490_000); // Allow for the frame still being painted.
     await page.ask('speed', { speed: 2 });
     await page.pass(1000);
     expect(page.frame.frame.nextAt!).toBeGreaterThan(begun + 2_440_000);
@@ -36,7 +36,7 @@ describe('playing', () => {
     expect([page.frame.frame.event, page.frame.playing]).toEqual([event, false]);
   });
 
-  it('has at most one frame under way, and then sends the latest', async () => {
+  it('keeps at most one frame in flight, then sends the latest', async () => {
     const page = await Page.open();
     await page.pass(SEEN_MILLIS);
     page.paints = false;
@@ -47,12 +47,12 @@ describe('playing', () => {
     await page.pass(2000);
     expect(frames()).toBeLessThanOrEqual(before + 1);
     await page.ask('painted');
-    await page.pass(1); // the frame leaves when what it shows is stored
+    await page.pass(1); // A frame is sent only after its state is stored.
     expect(frames()).toBeLessThanOrEqual(before + 2);
     expect(page.frame.shownAt).toBeGreaterThan(1_900_000);
   });
 
-  it('sends the whole run a few times a second in fast play, and as it is when play ends', async () => {
+  it('throttles run updates during fast playback and sends the final state on pause', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 4 });
     const before = page.said.length;
@@ -65,7 +65,7 @@ describe('playing', () => {
     expect(page.run.tipEvent).toBe(page.frame.frame.event);
   });
 
-  it('plays the recorded future, without storing anything, and then goes on live', async () => {
+  it('replays recorded events without storing anything, then continues live', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(600);
@@ -89,14 +89,14 @@ describe('playing', () => {
 describe('stepping and seeking', () => {
   const units: readonly StepUnit[] = ['event', 'message', 'commit', 'phase', 'landmark'];
 
-  it.each(units)('by %s: forward makes new events, back and forward again show the same', async (unit) => {
+  it.each(units)('steps by %s: forward creates events, and stepping back and forward repeats them', async (unit) => {
     const page = await Page.open();
     const seen: string[] = [];
     const here = async (): Promise<string> => JSON.stringify(await page.ask('digest'));
     for (let i = 0; i < 4; i++) {
       await page.ask('step', { unit, direction: 1 });
       seen.push(await here());
-      // What a calm run lacks: another election. It is no landmark itself that a person asks for it.
+      // A fault-free run has no second election, so trigger one. The user's input is not itself a landmark.
       if (unit === 'phase' || unit === 'landmark') await page.ask('input', { input: { kind: 'campaign', node: 1 + (i % 3) } });
     }
     expect(new Set(seen).size).toBe(4);
@@ -111,7 +111,7 @@ describe('stepping and seeking', () => {
     expect(page.frame.playing).toBe(false);
   });
 
-  it('what does not come soon does not carry the run away', async () => {
+  it('leaves the run unchanged if the step target is not found within the limit', async () => {
     const page = await Page.open(undefined, {
       fallback: { title: 'Calm', scenario: `${SCENARIO.replace('clients=2', 'clients=0')}run until leader\n` },
     });
@@ -120,7 +120,7 @@ describe('stepping and seeking', () => {
     expect(page.run.tipEvent).toBe(tipEvent);
   });
 
-  it('by time: the playhead stands where it was put, between two events', async () => {
+  it('seeks to a time between two events', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(800);
@@ -131,7 +131,7 @@ describe('stepping and seeking', () => {
     expect(frame.at <= 400_123 && frame.nextAt! > 400_123).toBe(true);
   });
 
-  it('an older seek that waits is left out', async () => {
+  it('skips a queued seek that a newer one supersedes', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(500);
@@ -140,7 +140,7 @@ describe('stepping and seeking', () => {
     expect(page.frame.frame.event).toBe(7);
   });
 
-  it('runs until a condition holds, at once or at a speed; a pause ends it', async () => {
+  it('runs until a condition holds, immediately or at a given speed, and stops on pause', async () => {
     const page = await Page.open();
     const led = await page.ask('run-until', { condition: 'leader', speed: null });
     expect(led.reached).toBe(true);
@@ -157,20 +157,20 @@ describe('stepping and seeking', () => {
     await expect(page.ask('run-until', { condition: 'nonsense', speed: 1 })).rejects.toThrow(/nonsense/);
   });
 
-  it('judges what has happened since an event, so that a moment is found though it has passed', async () => {
+  it('evaluates a condition from a given event, even if the match is already in the past', async () => {
     const page = await Page.open();
     await page.ask('run-until', { condition: 'leader', speed: null });
     const { event: from } = await page.ask('digest');
     const first = await page.ask('run-until', { condition: 'choice', speed: null, from });
     const { digest } = await page.ask('digest');
-    // Asked for once more where it stands; from later on, from before, and as it plays.
+    // Repeat the request from the same event, from a later one at playback speed, and from an earlier one.
     expect(await page.ask('run-until', { condition: 'choice', speed: null, from })).toEqual(first);
     await page.ask('run-until', { condition: 'applied 9 everywhere', speed: null });
     expect(await page.ask('run-until', { condition: 'choice', speed: 1, from })).toEqual(first);
     await page.ask('seek', { event: 1 });
     expect(await page.ask('run-until', { condition: 'choice', speed: null, from })).toEqual(first);
     expect(await page.ask('digest')).toMatchObject({ event: first.event, digest });
-    // What has not come by the moment shown is gone on to from there.
+    // If the condition is not met by the displayed event, the run continues from there.
     await page.ask('seek', { event: first.event - 1 });
     const playing = page.ask('run-until', { condition: 'choice', speed: 0.01, from });
     const hurried = page.ask('run-until', { condition: 'choice', speed: null, from });
@@ -179,8 +179,8 @@ describe('stepping and seeking', () => {
   });
 });
 
-describe('acting', () => {
-  it('at the tip goes on, in the past forks; undo goes back to the branch before', async () => {
+describe('user actions', () => {
+  it('extends the run at the tip and forks in the past; undo returns to the previous branch', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(500);
@@ -208,7 +208,7 @@ describe('acting', () => {
     expect(await page.ask('digest')).toEqual(old);
   });
 
-  it('what a script did is nobody’s act: not after a reload either', async () => {
+  it('does not count scripted inputs as user actions, even after a reload', async () => {
     const scripted = `${SCENARIO}crash n2\nrun 5ms\n`;
     const page = await Page.open(new Device(), { fallback: { title: 'A cluster', scenario: scripted } });
     expect([page.run.canUndo, page.run.acts]).toEqual([false, 0]);
@@ -222,7 +222,7 @@ describe('acting', () => {
     const third = await Page.open(page.device);
     expect([third.run.canUndo, third.run.acts]).toEqual([true, 1]);
     expect(await third.ask('undo')).toEqual({ undone: 'Crash n3' });
-    expect([third.run.canUndo, third.run.acts]).toEqual([false, 1]); // it stays, on its branch
+    expect([third.run.canUndo, third.run.acts]).toEqual([false, 1]); // The undone action remains on its branch.
     const { text } = await third.ask('save');
     const other = await Page.open();
     await other.ask('open-trace', { name: 'x', text });
@@ -231,7 +231,7 @@ describe('acting', () => {
     await expect(other.ask('open-trace', { name: 'x', text: lied })).rejects.toThrow('found 3 scripted inputs; expected at most 2');
   });
 
-  it('what cannot take effect is refused with its reason and leaves no trace', async () => {
+  it('rejects an impossible input with a reason and does not record it', async () => {
     const page = await Page.open();
     const { tipEvent } = page.run;
     await expect(page.ask('input', { input: { kind: 'restart', node: 1 } })).rejects.toThrow('n1 is up; expected it to be crashed.');
@@ -239,7 +239,7 @@ describe('acting', () => {
     expect([page.run.tipEvent, page.run.canUndo]).toEqual([tipEvent, false]);
   });
 
-  it('branches are renamed and removed, or a sentence says why not', async () => {
+  it('renames and removes branches, and rejects removing the first branch', async () => {
     const page = await Page.open();
     await page.ask('step', { unit: 'commit', direction: 1 });
     await page.ask('seek', { event: 10 });
@@ -254,8 +254,8 @@ describe('acting', () => {
   });
 });
 
-describe('looking', () => {
-  it('at what the clients saw: judged at the shown moment, in numbers and words', async () => {
+describe('queries', () => {
+  it('checks the client history at the displayed event', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 100 });
     await page.pass(50);
@@ -273,7 +273,7 @@ describe('looking', () => {
     expect(await again.ask('check-history')).toEqual(now);
   });
 
-  it('events in words, by number and by filter, newest first', async () => {
+  it('lists events by number, and by filter with the newest first', async () => {
     const page = await Page.open();
     await page.ask('step', { unit: 'commit', direction: 1 });
     const all = await page.ask('events', { from: 3, count: 20 });
@@ -286,7 +286,7 @@ describe('looking', () => {
     expect(none).toEqual({ events: [], searchedBackTo: 0, done: true });
   });
 
-  it('stored rows as they are stored, and what is only in the cache', async () => {
+  it('lists stored rows and rows that are only in the write cache', async () => {
     const page = await Page.open();
     await page.ask('step', { unit: 'commit', direction: 1 });
     await page.pass(SEEN_MILLIS);
@@ -296,7 +296,7 @@ describe('looking', () => {
     expect(rows.filter((r) => r.synced).length).toBe(page.frame.frame.nodes[0]!.disk.synced);
   });
 
-  it('a slot in words, and the window of the log that is asked for', async () => {
+  it('describes a slot and shows the requested log window', async () => {
     const page = await Page.open();
     await page.ask('step', { unit: 'commit', direction: 1 });
     expect((await page.ask('slot-detail', { slot: 1 })).lines.length).toBeGreaterThan(0);
@@ -307,7 +307,7 @@ describe('looking', () => {
 });
 
 describe('runs', () => {
-  it('saved and opened again, it is the same run with the same branches', async () => {
+  it('restores the same run and branches from a saved trace', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(900);
@@ -325,7 +325,7 @@ describe('runs', () => {
     expect(page.run.branches).toEqual(branches);
   });
 
-  it('a trace that goes another way is opened up to the last equal digest, and says so', async () => {
+  it('opens a diverging trace up to the last matching digest, with a note', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(4500);
@@ -338,7 +338,7 @@ describe('runs', () => {
     expect(page.run.tipEvent).toBe(1000);
   });
 
-  it('a trace whose input has an impossible time is refused with the place', async () => {
+  it('rejects a trace whose input has an impossible time', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(600);
@@ -350,7 +350,7 @@ describe('runs', () => {
     await expect(page.ask('open-trace', { name, text: bent })).rejects.toThrow(/an input at time 1; expected one from \d+ to \d+/);
   });
 
-  it('what cannot be opened changes nothing, and says where it is wrong', async () => {
+  it('reports the location of an error and keeps the current run when opening fails', async () => {
     const page = await Page.open();
     const { session } = page.run;
     await expect(page.ask('open-scenario', { title: 'x', scenario: `${SCENARIO}\nrun until moonlight` })).rejects.toThrow(/moonlight/);
@@ -361,7 +361,7 @@ describe('runs', () => {
 });
 
 describe('requests', () => {
-  it('each gets exactly one reply; nonsense gets a sentence', async () => {
+  it('replies exactly once to each request, with an error if it is invalid', async () => {
     const page = await Page.open();
     await expect(page.ask('no such thing' as never)).rejects.toThrow('The request');
     await expect(page.ask('play', { speed: Number.NaN })).rejects.toThrow('speed');
@@ -371,13 +371,13 @@ describe('requests', () => {
     expect(await page.ask('painted')).toBeNull();
   });
 
-  it('before a run is open they are refused with a sentence', async () => {
+  it('rejects requests before a run is open', async () => {
     await expect(new Page().ask('play', { speed: 1 })).rejects.toThrow('No run is open yet.');
   });
 });
 
 describe('halting', () => {
-  it('a bug of the engine halts the run before its event; the run up to there is whole, and its file shows the fault again', async () => {
+  it('halts before the event that hits an engine bug, keeps the run intact, and reproduces the bug from its trace', async () => {
     const page = await Page.open();
     await page.ask('play', { speed: 1 });
     await page.pass(500);

@@ -1,5 +1,5 @@
-// The engine's end of the protocol: every request gets exactly one reply, a value or a sentence; what it changed is sent first. Knows the
-// parts and who handles what; what a request means is in the handlers. Runs in the worker, and in tests with a clock of their own.
+// The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
+// host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
 import { AssertionFailure } from '../../base/assert.ts';
 import type { Library } from '../storage/library.ts';
 import { checkRequest } from './check-request.ts';
@@ -15,48 +15,47 @@ import { Refused } from './refused.ts';
 import { Sender } from './sender.ts';
 
 export interface HostDeps {
-  /** The runs that are kept for a page. `home`: the path of its folder. */
+  /** Opens the library of stored runs. `home` is the path of the page's folder. */
   readonly openLibrary: (home: string) => Library;
   readonly post: (message: FromWorker) => void;
   /** Real time in ms. */
   readonly now: () => number;
-  /** Resolves after so many ms of real time; 0: as soon as messages that wait have been heard. */
+  /** Resolves after `millis` of real time. With 0, resolves once pending messages have been handled. */
   readonly sleep: (millis: number) => Promise<void>;
-  /** A bug that is nobody's answer: the worker should be taken for broken. */
+  /** Reports an internal error that belongs to no request. The worker should be considered broken. */
   readonly failed: (error: unknown) => void;
 }
 
-/** What the handlers work with. */
+/** State shared by all request handlers. */
 export interface HandlerContext {
   readonly deps: HostDeps;
   readonly queue: SerialQueue;
   readonly playhead: Playhead;
   readonly sender: Sender;
   readonly pump: Pump;
-  /** From the first request on. */
+  /** Null until the first request. */
   library: Library | null;
-  /** The run that is open. */
   run: LiveRun | null;
-  /** How far the run has been followed for its trend; null: not at all, or it is being followed. */
+  /** Cached progress of the trend computation. Null if there is none or it is in use. */
   trend: TrendSoFar | null;
-  /** The same for the goals of an assignment. */
+  /** Cached progress of checking an assignment's goals. Null if there is none or it is in use. */
   goals: GoalsSoFar | null;
-  /** Rises with every comparison of branches, and with every wish to end one. */
+  /** Incremented to cancel the current branch comparison, on each compare or stop request. */
   comparisons: number;
-  /** Rises with every wish to end the opening of a file. */
+  /** Incremented to cancel opening a file. */
   openings: number;
-  /** Rises with every wish for a stretch of the space–time diagram: a newer one ends the one before. */
+  /** Incremented on each space-time diagram request, which cancels the previous one. */
   stretches: number;
-  /** Rises with every request that ends something long. */
+  /** Incremented on each request that cancels a long-running operation. */
   wishes: number;
-  /** Rises with every request that a person may wait for: what only looks for something gives way. */
+  /** Incremented on each interactive request, so that searches can yield to it. */
   heard: number;
 }
 
 export type Handler<K extends Request['type']> = (context: HandlerContext, request: Extract<Request, { type: K }>) => Promise<Replies[K]>;
 export type Handlers = { readonly [K in Request['type']]: Handler<K> };
 
-/** Requests that end a long step, or a run-until, that is under way. */
+/** Requests that cancel a long step or a run-until in progress. */
 const ENDS_LONG: readonly Request['type'][] = [
   'pause',
   'play',
@@ -71,7 +70,7 @@ const ENDS_LONG: readonly Request['type'][] = [
   'open-run',
 ];
 
-/** Come all the time while it plays. */
+/** Requests that arrive continuously during playback. */
 export const QUIET: readonly Request['type'][] = ['painted', 'space-time'];
 
 export function makeHost(deps: HostDeps): { readonly receive: (message: unknown) => void } {
@@ -120,14 +119,14 @@ async function answer(context: HandlerContext, id: number, message: unknown): Pr
     if (!quiet) context.heard++;
     if (ENDS_LONG.includes(request.value.type)) context.wishes++;
     const value = await handle(context, request.value);
-    // What is answered is stored.
+    // Persist changes before replying.
     if (!painted) await context.run?.recorder.commit(context.run.timeline);
     if (!quiet) await context.sender.catchUp();
     post({ type: 'reply', id, ok: true, value });
   } catch (error) {
     post({ type: 'reply', id, ok: false, error: sentenceOf(error) });
   }
-  // In fast play, a painted frame is no reason to send the whole run again: the page would draw it with every frame.
+  // During fast playback, do not resend the whole run after each painted frame, or the page would redraw it every frame.
   const { playing, speed } = context.playhead;
   context.sender.flush(!(painted && playing && speed > 1));
 }

@@ -1,4 +1,4 @@
-// Opens about a thousand hostile trace files. Each is either refused with its location and cause, or opened as a valid run.
+// Opens about a thousand hostile trace files. Each is either rejected with its location and cause, or opened as a valid run.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Moment } from '../../core/history/moment.ts';
 import { expensiveFiles, malformedFiles, type HostileFile } from '../../core/trace/hostile-testing.ts';
@@ -46,7 +46,7 @@ async function pageWithRun(): Promise<Page> {
   return page;
 }
 
-/** Opens each file that is derived from a valid trace, and returns how many were refused. */
+/** Opens each file derived from a valid trace, and returns how many were rejected. */
 async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise<number> {
   const page = await pageWithRun();
   const counter = countSteps();
@@ -70,7 +70,7 @@ async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise
   return refused;
 }
 
-describe('hostile files are refused in one short sentence, after bounded work, and leave the open run unchanged', () => {
+describe('hostile files are rejected with a short error, after bounded work, and leave the open run unchanged', () => {
   it('malformed files', async () => {
     expect(await openAll(malformedFiles)).toBeGreaterThan(900);
   });

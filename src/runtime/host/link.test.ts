@@ -1,4 +1,4 @@
-// What a link carries: the whole run, short enough for an address, and the same run again where it is opened.
+// Tests that a shared link fits in a URL and reproduces the run.
 import { expect, test } from 'vitest';
 import { drain } from '../../core/history/searching.ts';
 import { WORLDS } from '../../core/scenario/worlds.ts';
@@ -6,10 +6,10 @@ import { base64urlLength, deflateText } from '../../core/trace/packed.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { Page } from './testing.ts';
 
-/** What a link may have for its trace, when the rest of the address is long. */
+/** Characters available for the trace when the rest of the URL is long. */
 const ROOM = 7_800;
 
-test('every ready world fits into a link', { tags: ['slow'] }, async () => {
+test('every built-in scenario fits in a link', { tags: ['slow'] }, async () => {
   const page = await Page.open();
   for (const { title, text } of WORLDS) {
     await page.ask('open-scenario', { title, scenario: text });
@@ -19,7 +19,7 @@ test('every ready world fits into a link', { tags: ['slow'] }, async () => {
   }
 });
 
-test('a long run fits too: few of its digests go with it, that of its end always', async () => {
+test('a long run fits in a link, with few digests but always the final one', async () => {
   const page = await Page.open();
   await page.ask('run-until', { condition: 'acknowledged 2000', speed: null });
   const { text, event } = await page.ask('link');

@@ -1,5 +1,4 @@
-// The run that is open: its timeline, what the time track shows of it, and its recorder; and the two ways in which it goes on. One owner, the
-// host; everything here happens in the queue.
+// The open run: its timeline, time track and recorder. Owned by the host and accessed only from the queue.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
@@ -17,13 +16,13 @@ import { Track, type BranchTrack } from './track.ts';
 
 export const READ_ONLY = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
 
-/** What becomes of a run while it is executed again and afterwards: the track sees it at once, the recorder once there is one. */
+/** Forwards timeline events to the time track and, once one is attached, to the recorder. */
 export class Watch implements Observer {
   readonly track = new Track();
   recorder: Recorder | null = null;
-  /** Where moments are kept. */
+  /** Store for persisted keyframes. */
   past: Past | null = null;
-  /** Sees each event at a tip as well. */
+  /** Optional extra listener for events at a branch tip. */
   also: Observer['onEvent'] | null = null;
 
   onEvent(branch: Branch, record: AnyRecord, moment: Moment): void {
@@ -42,14 +41,14 @@ export class Watch implements Observer {
   }
 }
 
-/** How the worker's timelines are made. */
+/** Returns the options used for every timeline in the worker. */
 export const optionsFor = (watch: Watch): TimelineOptions => ({
   observer: watch,
   nameAct: describeInput,
   keep: (t) => void watch.past?.keep(t, t.current, watch.track.of(t.current)),
 });
 
-/** @throws Refused where the run is another tab's. */
+/** Throws if another tab owns the run. */
 export function mayChange({ recorder }: LiveRun): void {
   if (recorder.readOnly) throw new Refused(READ_ONLY);
 }
@@ -58,7 +57,7 @@ export class LiveRun {
   readonly timeline: Timeline;
   readonly watch: Watch;
   readonly recorder: Recorder;
-  /** What was removed last, until it is had back. */
+  /** The most recently removed branches, kept so that they can be restored. */
   pruned: Pruned | null = null;
 
   constructor(timeline: Timeline, watch: Watch, recorder: Recorder) {
@@ -71,7 +70,7 @@ export class LiveRun {
     watch.also = null;
   }
 
-  /** Why the shown moment cannot be gone on from, in a sentence; null: it can, or the past lies before it. */
+  /** Returns why the run cannot advance from the displayed state, or null if it can. */
   stuck(): string | null {
     const { timeline: t } = this;
     if (!t.atTip) return null;
@@ -80,12 +79,12 @@ export class LiveRun {
     );
   }
 
-  /** On by one event. Null where `stuck` says why. */
+  /** Advances by one event. Returns null if the run is blocked; `blockedReason` says why. */
   forward(): AnyRecord | null {
     return this.timeline.atTip && this.recorder.readOnly ? null : this.timeline.forward();
   }
 
-  /** An input at the shown moment takes effect. What cannot take effect is refused and leaves no trace. */
+  /** Applies an input at the displayed state. An impossible input is rejected and not recorded. */
   act(input: Input, at: Micros, joined = false): Result<Act> {
     if (this.recorder.readOnly) return refuse(READ_ONLY);
     const impossible = this.whyNot(input);
@@ -104,7 +103,7 @@ export class LiveRun {
       const refused = world.apply(input, world.now).worldNotes.find((n) => n.kind === 'refused');
       return refused?.kind === 'refused' ? refused.why : null;
     } catch {
-      return null; // a bug of the engine: the run itself shall show it, and halt
+      return null; // Engine bug: let the real run hit it and halt.
     }
   }
 }

@@ -1,5 +1,5 @@
-// What is stored of the simulated disks, and how it differs from what should be: the changes of one commit. In the ordinary course rows are only
-// added; a log cut at its head, a crash, a damaged row, or another branch makes the whole disk be compared.
+// Tracks the stored copy of the simulated disks and computes the changes for each commit. Rows are normally only appended. Log compaction,
+// a crash, a corrupted row or a branch switch forces a full comparison.
 import type { Lsn } from '../../base/units.ts';
 import type { Disk } from '../../core/sim/disk.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
@@ -7,33 +7,35 @@ import type { AnyProtocol } from '../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import type { DiskChange } from '../storage/durable.ts';
 
-/** The rows that are durable on each disk, in node order. */
+/** Returns the durable rows of each disk, in node order. */
 export const durableRows = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
-/** Owned by the recorder. */
+/** In-memory copy of the stored disk rows. Owned by the recorder. */
 export class Mirror {
   private stored: DiskRow[][] = [];
   private suspect = new Set<number>();
 
-  /** What is stored now, by node. */
+  /** The stored rows, by node. */
   rows(): readonly (readonly DiskRow[])[] {
     return this.stored;
   }
 
-  /** The store was written whole from this world. */
+  /** Call after the whole store has been written from `world`. */
   reset(world: AnyWorld): void {
     this.stored = durableRows(world);
     this.suspect.clear();
   }
 
-  /** Rows may have changed where they lie, or gone: compare these disks whole next time. No node: all. */
+  /**
+   * Forces a full comparison of the node's disk on the next sync, because rows may have changed or been removed. Omit `node` for all disks.
+   */
   doubt(node?: number): void {
     if (node !== undefined) this.suspect.add(node - 1);
     else this.stored.forEach((_, i) => this.suspect.add(i));
   }
 
-  /** The changes that make the store equal to the world's durable rows. They count as made. */
+  /** Returns the changes that make the store match the world's durable rows, and treats them as applied. */
   bring(world: AnyWorld): DiskChange[] {
     const changes: DiskChange[] = [];
     for (let node = 0; node < Math.max(this.stored.length, world.nodes.length); node++) {
@@ -45,7 +47,7 @@ export class Mirror {
     return changes;
   }
 
-  // No disk: the node is not there (it was added on another branch).
+  // `disk` is undefined if the node exists only on another branch.
   private bringDisk(node: number, disk: Disk<AnyProtocol> | undefined): DiskChange | null {
     const own = (this.stored[node] ??= []);
     const durable = disk?.durable ?? 0;
@@ -62,13 +64,13 @@ export class Mirror {
   }
 }
 
-// Whether rows were only added. Lsns rise and are never used twice, so where rows went, the last one stored is not in its place.
+// Returns whether rows were only appended. LSNs increase and are never reused, so any removal displaces the last stored row.
 function goesOn(own: readonly DiskRow[], disk: Disk<AnyProtocol> | undefined): boolean {
   const last = own.at(-1);
   return last === undefined || (disk !== undefined && own.length <= disk.durable && disk.rows.get(own.length - 1)!.lsn === last.lsn);
 }
 
-// What goes, and what comes: new rows, rows that are not as they were, and rows that follow another one than before.
+// Computes the rows to remove and to write. A row is written if it is new, has changed or has a different predecessor.
 function difference(node: number, from: readonly DiskRow[], to: readonly DiskRow[]): DiskChange | null {
   const remove: Lsn[] = [];
   const add: DiskRow[] = [];
@@ -84,7 +86,7 @@ function difference(node: number, from: readonly DiskRow[], to: readonly DiskRow
   return remove.length + add.length === 0 ? null : { node, remove, add };
 }
 
-// Rows executed twice are equal without being one: compared by what tells them apart, the cheapest first.
+// Replayed rows are equal but not identical objects, so compare by value, cheapest check first.
 function sameRow(a: DiskRow, b: DiskRow): boolean {
   if (a === b) return true;
   if (a.lsn !== b.lsn || a.flaw !== b.flaw || a.record.type !== b.record.type) return false;

@@ -1,5 +1,5 @@
-// What people write about the run: title, author, notes, bookmarks. Each change is safe in the store before it is answered; none changes what
-// happens, so that playing goes on meanwhile.
+// Handlers for the run's title, author, notes and bookmarks. Each change is persisted before the reply. None affects the simulation, so
+// playback continues.
 import { must, openRun } from './handler-context.ts';
 import type { HandlerContext, Handler } from './host.ts';
 import { mayChange, type LiveRun } from './live-run.ts';
@@ -17,7 +17,7 @@ export const putBookmark: Handler<'put-bookmark'> = (context, { bookmark }) =>
 export const removeBookmark: Handler<'remove-bookmark'> = (context, { branch, event }) =>
   writing(context, ({ timeline }) => must(timeline.writing.remove(branch, event)));
 
-// In the queue; the page is told of it.
+// Queues a metadata change, persists it and notifies the page.
 function writing<T>(context: HandlerContext, change: (run: LiveRun) => T): Promise<T> {
   return context.queue.run(async () => {
     const run = openRun(context);

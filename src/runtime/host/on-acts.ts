@@ -1,4 +1,4 @@
-// Acts: inputs at the shown moment, undo, another branch. Each is safe in the store before it is answered.
+// Handlers for inputs, undo and branch switching. Each change is persisted before the reply.
 import { describeInput } from '../../core/narration/say-input.ts';
 import { changing, must } from './handler-context.ts';
 import type { Handler } from './host.ts';
@@ -32,7 +32,7 @@ export const switchBranch: Handler<'switch-branch'> = (context, { branch }) =>
     return null;
   });
 
-// A change of branches moves the cut, so that the run is found again on the branch that is current.
+// Persists a branch change and moves the stored cut, so that the run reopens on the current branch.
 export async function branchesChanged({ recorder, timeline }: LiveRun): Promise<void> {
   recorder.branchesDiffer();
   await recorder.keep(timeline);

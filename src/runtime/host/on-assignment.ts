@@ -1,5 +1,5 @@
-// Assignments: the run up to the moment shown as a file for students; and, where a student works at one, which of its goals have been reached. For the
-// goals the branch shown is executed again on a moment of its own, which is kept, so that the next time only what is new is executed.
+// Handlers that export the run up to the displayed event as an assignment and check a student's goals. Goal checking replays the branch on
+// a cached copy, so each request executes only new events.
 import { Moment } from '../../core/history/moment.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { GoalWatch } from '../../core/scenario/goal-watch.ts';
@@ -14,12 +14,12 @@ import type { Request } from './protocol.ts';
 
 type Asked = Extract<Request, { type: 'goals' }>;
 
-/** How far a branch has been followed for the goals of an assignment. */
+/** Cached progress of replaying a branch to check an assignment's goals. */
 export interface GoalsSoFar {
   readonly run: LiveRun;
   readonly branch: number;
   readonly asked: string;
-  /** The branch’s, as far as it has been followed. */
+  /** The branch's journal at the time of the last replay. */
   readonly journal: readonly JournalEntry[];
   readonly moment: Moment;
   readonly watch: GoalWatch;
@@ -54,7 +54,8 @@ export const goals: Handler<'goals'> = async (context, asked) => {
   return { branch: from.branch, goals: watch.state };
 };
 
-// What is there is gone on with where it is of this very branch and these goals; while it is at work nobody else has it.
+// Reuses the cached progress if it matches this branch and these goals. The cache is cleared while in use so that no other request shares
+// it.
 function takeUp(
   context: HandlerContext,
   run: LiveRun,

@@ -1,4 +1,4 @@
-// Branches: renamed, removed and had back, compared. Removing and having back are safe in the store before they are answered.
+// Handlers that rename, remove, restore and compare branches. Removals and restores are persisted before the reply.
 import { graft } from '../../core/history/restore.ts';
 import { beginComparison, type CompareProgress } from './comparing.ts';
 import { changing, looking, must } from './handler-context.ts';
@@ -8,7 +8,6 @@ import { branchesChanged } from './on-acts.ts';
 import type { Comparison } from './protocol.ts';
 import { Refused } from './refused.ts';
 
-/** A comparison that takes longer says how far it is, every so many ms of real time. */
 const SAY_EVERY_MILLIS = 150;
 
 export const renameBranch: Handler<'rename-branch'> = (context, { branch, name }) =>
@@ -31,7 +30,7 @@ export const removeBranch: Handler<'remove-branch'> = (context, { branch }) =>
     return { removed: pruned.branches.length };
   });
 
-// The branch that was shown is gone.
+// Moves the playhead after the displayed branch has been removed.
 async function goTo(context: HandlerContext, at: number): Promise<void> {
   await context.pump.pause();
   context.playhead.set(at);
@@ -49,7 +48,7 @@ export const restoreBranches: Handler<'restore-branches'> = (context) =>
     return null;
   });
 
-/** On copies, and not in the queue: the run may go on meanwhile. */
+/** Works on copies outside the queue, so the run can continue during the comparison. */
 export const compareBranches: Handler<'compare-branches'> = async (context, { branches: [first, second] }) => {
   const turn = ++context.comparisons;
   const work = await looking(context, ({ timeline }) => {

@@ -1,4 +1,3 @@
-// A history that was found elsewhere becomes a branch of the run, and is shown from where it leaves it.
 import { graft } from '../../core/history/restore.ts';
 import { leaves } from '../../core/history/branches.ts';
 import { changing, must } from './handler-context.ts';
@@ -7,7 +6,9 @@ import { mayChange } from './live-run.ts';
 import { branchesChanged } from './on-acts.ts';
 import { Refused } from './refused.ts';
 
-/** Executed up to `tip`; what the run was stays as it is. */
+/**
+ * Adds an externally computed history as a new branch, executes it up to `tip` and shows its fork point. Existing branches are unchanged.
+ */
 export const addBranch: Handler<'add-branch'> = (context, { branch, event, name, journal, tip }) =>
   changing(context, async (run) => {
     mayChange(run);

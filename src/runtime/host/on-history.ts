@@ -1,4 +1,4 @@
-// The clients' history judged on demand, in words and numbers for the page. Nothing here changes the run.
+// Checks the client history on demand and formats the result for the page. Read-only.
 import { judgeClients } from '../../core/history/client-log.ts';
 import { clientOfSession, commandName, printOperation } from '../../protocols/common/entry.ts';
 import { printResult, sentence, type Window } from '../../core/checks/linearizability/explain.ts';

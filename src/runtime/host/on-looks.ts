@@ -1,4 +1,4 @@
-// Looking: events again by re-execution and in words, a slot, stored rows, the digest. Nothing here changes the run.
+// Read-only handlers for events, slots, stored rows and the digest. Events are recovered by replay.
 import { printDigest } from '../../base/digest.ts';
 import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -16,11 +16,11 @@ import type { LiveRun } from './live-run.ts';
 import type { EventFilter, Replies } from './protocol.ts';
 import { inWords } from './words.ts';
 
-/** How long one search may take, real ms: then it says how far it came. */
+/** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_MILLIS = 120;
-/** Events looked through between two looks at the clock. */
+/** Events searched between deadline checks. */
 const EVENTS_AT_ONCE = 300;
-/** Rows read at once when disks are compared with the store. */
+/** Rows read per batch when comparing disks with the store. */
 const ROWS_AT_ONCE = 2000;
 
 export const view: Handler<'view'> = (context, { firstSlot, slots }) => {
@@ -39,7 +39,7 @@ export const events: Handler<'events'> = (context, { from, count }) =>
     return found;
   });
 
-/** Newest first. */
+/** Finds events that match a filter, newest first. */
 export const findEvents: Handler<'find-events'> = (context, { filter, before, limit }) =>
   looking(context, ({ timeline }) => search(context, timeline, filter, before ?? timeline.shown.event, limit));
 
@@ -73,7 +73,7 @@ async function search(
   return { events: kept, searchedBackTo: back, done: back === 0 };
 }
 
-// The event in words, where it fits. What can be told from the record is asked first: words cost more.
+// Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
 function makeFits(filter: EventFilter): (record: AnyRecord, moment: Moment) => DescribedEvent | null {
   const text = filter.text.trim().toLowerCase();
   return (record, moment) => {
@@ -86,7 +86,7 @@ function makeFits(filter: EventFilter): (record: AnyRecord, moment: Moment) => D
   };
 }
 
-/** What is stored, and after it what is only in the disk's write cache. */
+/** Returns the stored rows, followed by rows that are only in the disk's write cache. */
 export const storedRows: Handler<'stored-rows'> = (context, { node, from, count }) =>
   looking(context, async (run) => {
     const { store } = run.recorder;
@@ -119,14 +119,14 @@ export const digest: Handler<'digest'> = (context) =>
     return { digest: printDigest(world.digest()), event, disksMatchStore: await disksMatch(timeline.live.world, recorder.store) };
   });
 
-/** Whether every disk's durable rows are the stored rows, text and checksum. */
+/** Returns whether every disk's durable rows match the stored rows in text and checksum. */
 async function disksMatch(world: AnyWorld, store: Store): Promise<boolean> {
   for (const { id, disk } of world.nodes) {
     if ((store.counts().rowsOf[id - 1] ?? 0) !== disk.durable) return false;
     for (let from = 0; from < disk.durable; from += ROWS_AT_ONCE) {
       const stored = await store.rows(id, from, ROWS_AT_ONCE);
       for (const [i, row] of stored.entries()) {
-        if (from + i >= disk.durable) return false; // another tab goes on writing
+        if (from + i >= disk.durable) return false; // Another tab is still writing.
         const own = storeRow(id - 1, disk.rows.get(from + i - 1)?.lsn ?? 0, disk.rows.get(from + i)!);
         if (row.lsn !== own.lsn || row.text !== own.text || row.sum !== own.sum) return false;
       }

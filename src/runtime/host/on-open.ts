@@ -1,5 +1,5 @@
-// Runs that come and go whole: a ready world, a configuration, a trace file; and the run that is open as a file. The new run replaces the old
-// one on the page only when it is there, so that what cannot be opened changes nothing.
+// Handlers that open a scenario, configuration or trace, and save the open run. The new run replaces the old one only once it is ready, so
+// a failed open changes nothing.
 import { ok, type Result } from '../../base/result.ts';
 import { ABOUT_LIMITS, onlyTitle } from '../../core/history/about.ts';
 import { Timeline } from '../../core/history/timeline.ts';
@@ -20,14 +20,14 @@ import { LiveRun, optionsFor, Watch } from './live-run.ts';
 import { Recorder } from './recorder.ts';
 import { Refused } from './refused.ts';
 
-/** Digests of a branch that a link carries at most: they cannot be made smaller. */
+/** Limit on digests per branch in a link, because digests do not compress. */
 const DIGESTS_IN_LINK = 8;
 
-/** A run that has just been made: its timeline at the first moment shown. */
+/** A newly created timeline, positioned at the first state to display. */
 export interface NewTimeline {
   readonly timeline: Timeline;
   readonly watch: Watch;
-  /** The playhead. */
+  /** Initial playhead time. */
   readonly at: number;
 }
 
@@ -43,7 +43,7 @@ export const openConfig: Handler<'open-config'> = (context, { title, config, at 
     return null;
   });
 
-/** A file: a trace, a scenario, which is a world to begin with, or a challenge, which is an assignment there. */
+/** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
 export const openTrace: Handler<'open-trace'> = (context, { name, text }) =>
   replacing(context, async () => {
     if (isChallenge(text)) {
@@ -69,13 +69,13 @@ export const save: Handler<'save'> = (context) =>
     return traceOf(openRun(context).timeline);
   });
 
-/** As a file. */
+/** Serializes a timeline as a trace file. */
 export function traceOf(timeline: Timeline): { readonly name: string; readonly text: string } {
   const { run, digests } = tracedRun(timeline);
   return { name: `${fileName(timeline.writing.title)}.synod.json`, text: writeTrace(run, digests) };
 }
 
-/** The trace executed to its end, as far as it can be followed; `note` says how far, where not to the end. */
+/** Replays a trace as far as it can be verified. `note` explains any part that could not be. */
 export async function fromTrace(
   context: HandlerContext,
   name: string,
@@ -99,7 +99,7 @@ export const link: Handler<'link'> = (context) =>
     return { text: writeTrace(run, digests), event: timeline.shown.event };
   });
 
-/** Where the challenge starts, with its question and goals at that moment. @throws Refused with the line that is wrong */
+/** Opens a challenge at its start, with its question and goals in a bookmark. Throws an error naming the invalid line. */
 async function fromChallenge(context: HandlerContext, name: string, text: string): Promise<NewTimeline> {
   const { title, from, ...asked } = must(readChallenge(text, name));
   if (from.kind === 'file')
@@ -115,7 +115,7 @@ async function fromChallenge(context: HandlerContext, name: string, text: string
   return made;
 }
 
-/** The scenario executed to the moment at which it is first shown. @throws Refused with the line that is wrong */
+/** Executes a scenario up to its first displayed state. Throws an error naming the invalid line. */
 export async function fromScenario(context: HandlerContext, title: string, text: string): Promise<NewTimeline> {
   const s = must(readScenario(text));
   return fromHeader(
@@ -140,11 +140,14 @@ async function fromHeader(
   const timeline = new Timeline(header, script, { ...optionsFor(watch), about: onlyTitle(title) });
   const slice = context.queue.slice();
   while (!there(timeline) && timeline.forward() !== null) if (timeline.tipEvent % 256 === 0 && slice.over()) await slice.pause();
-  // A run that stopped before has its next event before `at`.
+  // If the run stopped early, its next event is before `at`.
   return { timeline, watch, at: Math.min(at, timeline.nextAt() ?? at) };
 }
 
-/** The run begins in a store of its own; the one that was open is kept. `opened`: an empty store that is open already. */
+/**
+ * Makes the timeline the open run, in a new store. The previous run stays in the library. `opened` is an empty store to use instead of
+ * creating one.
+ */
 export async function place(
   context: HandlerContext,
   { timeline, watch, at }: NewTimeline,
@@ -166,14 +169,14 @@ export async function place(
 
 const nothingThere: OpenOptions['replay'] = () => Promise.resolve({ ok: false, why: 'A new store is empty.' });
 
-/** What every store is opened with: the engine's kept moments, and who hears what it has to say. */
+/** Returns the options common to all stores: keyframe persistence and notification callbacks. */
 export const tells = (context: HandlerContext): Omit<OpenOptions, 'replay'> => ({
   pastOf: (table, mayWrite) => new Past(table, mayWrite),
   notice: (notice) => context.sender.notice(notice),
   lost: () => context.deps.post({ type: 'taken' }),
 });
 
-/** What has become of the run that is open goes into the list of runs. */
+/** Updates the open run's entry in the run list. */
 export async function noteRun({ run, library }: HandlerContext): Promise<void> {
   if (run === null || run.recorder.readOnly) return;
   const { timeline: t, recorder } = run;
@@ -182,7 +185,7 @@ export async function noteRun({ run, library }: HandlerContext): Promise<void> {
   await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
 }
 
-/** The run is what the page sees from now on. */
+/** Makes `run` the run that the page displays. */
 export function show(context: HandlerContext, run: LiveRun, at: number): void {
   context.run = run;
   context.playhead.set(at);
@@ -191,7 +194,7 @@ export function show(context: HandlerContext, run: LiveRun, at: number): void {
   context.sender.changed(true);
 }
 
-// In the queue, standing still.
+// Queues a task that replaces the open run, pausing playback first.
 function replacing<T>(context: HandlerContext, task: () => Promise<T>): Promise<T> {
   return context.queue.run(async () => {
     openRun(context);

@@ -1,4 +1,4 @@
-// How a node came back from its disk, told anew from the run: the event is executed again on a moment of its own. Nothing here changes the run.
+// Describes how a node recovered from its disk by replaying the event on a copy of the state. Read-only.
 import { nameOf } from '../../base/units.ts';
 import type { Server } from '../../protocols/raft/algorithm/server.ts';
 import type { EventRecord } from '../../core/sim/events.ts';

@@ -1,4 +1,4 @@
-// The runs that this browser keeps: listed, opened, renamed, removed, and written to a file without being opened.
+// Handlers that list, open, rename, remove and export the runs stored in this browser.
 import { aboutOf } from '../../core/history/about.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { StoredRun } from '../storage/durable.ts';
@@ -36,7 +36,7 @@ export const openRun: Handler<'open-run'> = (context, { run: wanted }) =>
     return null;
   });
 
-/** The router moves runs of earlier engines before they come here. */
+/** Always rejects: the router migrates legacy runs before the request reaches this host. */
 export const moveRun: Handler<'move-run'> = () => {
   throw new Refused('This run goes by today’s engine already.');
 };
@@ -58,7 +58,7 @@ export const renameRun: Handler<'rename-run'> = (context, { run: id, title }) =>
 
 const NOTHING = { rows: [], journal: [], branches: [] } as const;
 
-/** Opens the store of a run that is not shown, for one task. */
+/** Opens a stored run that is not displayed, runs `task` on it and closes the store. */
 async function using<T>(
   context: HandlerContext,
   id: string,
@@ -84,7 +84,7 @@ export const removeRun: Handler<'remove-run'> = (context, { run: id }) =>
     return null;
   });
 
-/** The trace of a run, open or not. */
+/** Returns the trace of a stored run, whether or not it is open. */
 export const saveRun: Handler<'save-run'> = (context, { run: id }) =>
   context.queue.run(() =>
     context.run?.recorder.id === id ? traceOf(context.run.timeline) : using(context, id, ({ timeline }) => traceOf(timeline)),

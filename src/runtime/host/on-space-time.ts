@@ -1,5 +1,5 @@
-// What the space–time diagram asks for: a stretch of the run, and one message of it in full. Executed again on copies, so that nothing here
-// changes the run; a newer wish for a stretch ends the one that is being made.
+// Read-only handlers for the space-time diagram: a time range of the run, and the details of one message. Both replay on copies. A new
+// range request cancels the previous one.
 import type { EventNumber } from '../../base/units.ts';
 import { projectFlight } from '../../core/view/project-flight.ts';
 import { looking } from './handler-context.ts';
@@ -7,10 +7,10 @@ import type { Handler } from './host.ts';
 import { Refused } from './refused.ts';
 import { beginSpaceTime } from './space-time.ts';
 
-/** Events after the one that sent a message, in which its end is looked for. */
+/** Maximum events searched, after a message is sent, for its delivery or loss. */
 const MAX_UNTIL_END = 20_000;
 
-/** Null where a newer one has overtaken it. */
+/** Returns the diagram data for a time range, or null if a newer request superseded this one. */
 export const spaceTime: Handler<'space-time'> = async (context, wanted) => {
   const turn = ++context.stretches;
   const made = await looking(context, ({ timeline }) => ({

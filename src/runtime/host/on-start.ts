@@ -1,7 +1,7 @@
-// The first request, and a kept run opened later: what is stored is executed again to its cut, from the latest moment that is kept, and compared
-// with the stored rows (src/runtime/storage judges); where nothing is stored, the fallback begins. `powerFailure`: the run as found, and then the power
-// fails in it: every node loses its memory and comes back from its durable rows alone, which were just found equal to the stored ones, byte by
-// byte. It is an input like every other, so that the clients go on where they were, and undo brings back the run before.
+// Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its cut, and
+// src/runtime/storage compares the result with the stored rows. If nothing is stored, the fallback is opened.
+// With `powerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
+// is an ordinary input, so clients continue and undo reverts it.
 import { KEEP_EVERY } from '../../core/history/keyframes.ts';
 import { restore } from '../../core/history/restore.ts';
 import type { Run } from '../../core/history/run.ts';
@@ -40,7 +40,7 @@ export const start: Handler<'start'> = (
     return null;
   });
 
-/** Opens a store, with the execution of what is found in it. */
+/** Opens a store and replays the run found in it, if any. */
 export async function executing<T extends Opened>(
   context: HandlerContext,
   open: (options: OpenOptions) => Promise<T>,
@@ -56,7 +56,7 @@ export async function executing<T extends Opened>(
   return { opened, executed };
 }
 
-// A trace that cannot be opened leaves the page with something to show, and says so.
+// Opens the fallback. If its trace cannot be opened, notifies the user and opens its scenario instead.
 async function beginning(context: HandlerContext, { title, scenario, trace }: Fallback): Promise<NewTimeline> {
   if (trace === undefined) return fromScenario(context, title, scenario);
   const { name, text, event } = trace;
@@ -73,7 +73,7 @@ async function beginning(context: HandlerContext, { title, scenario, trace }: Fa
   return { ...made, at: made.timeline.shown.at };
 }
 
-// What was kept may be of no use: then everything is executed.
+// Falls back to a full replay if the persisted keyframes are unusable.
 async function fromThePast(...[context, run, branch, event, past]: Parameters<typeof execute>): ReturnType<typeof execute> {
   try {
     return await execute(context, run, branch, event, past);
@@ -85,7 +85,7 @@ async function fromThePast(...[context, run, branch, event, past]: Parameters<ty
   }
 }
 
-// The whole run with all its branches; the one asked for is current, at the event asked for.
+// Restores the run with all its branches, making `branch` current with its tip at `event`.
 async function execute(
   context: HandlerContext,
   run: Run,
@@ -115,7 +115,7 @@ const disksOf = (t: Timeline): Replayed => ({
   disks: durableRows(t.live.world),
 });
 
-/** The run is gone on with. `shown`: what the page showed when it was left. */
+/** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
 export function resume(
   context: HandlerContext,
   { timeline, watch }: Executed,
@@ -126,16 +126,16 @@ export function resume(
   const recorder = new Recorder(opened.store, (notice) => context.sender.notice(notice), opened.id);
   const run = new LiveRun(timeline, watch, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
-  // An input that was safe and had not taken effect takes effect now.
+  // Apply any input that was persisted but not yet executed.
   while (!recorder.readOnly && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
   if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) goOnTo(run, shown.at);
   if (powerFailure) run.act({ kind: 'power-failure' }, timeline.live.at);
   show(context, run, timeline.live.at);
-  // The next task: whoever asks for the past waits for it.
+  // Load the history as the next queued task, so that requests that need it wait.
   void context.queue.run(() => opened.store.past.recall(timeline));
 }
 
-// What was shown when the page was left, and was ahead of the stored cut, comes again: the same events.
+// Replays the events that were displayed beyond the stored cut when the page was closed.
 function goOnTo(run: LiveRun, at: number): void {
   const { timeline } = run;
   for (let n = 0; n < KEEP_EVERY && run.stuck() === null && timeline.nextAt()! <= at; n++) run.forward();

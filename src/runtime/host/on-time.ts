@@ -1,4 +1,4 @@
-// Time: playing, stepping, seeking, running until a condition holds. Stepping and seeking stand still.
+// Handlers for playing, stepping, seeking and running until a condition holds. Stepping and seeking pause playback.
 import type { EventNumber } from '../../base/units.ts';
 import { stepBack, stepForward } from '../../core/history/searching.ts';
 import { isChoice, isDelivery, isEvent, isPhase, type Wanted } from '../../core/history/units.ts';
@@ -12,7 +12,7 @@ import type { Replies, StepUnit } from './protocol.ts';
 import { MAX_UNTIL_EVENTS, type Until } from './pump.ts';
 import { LOOK_EVERY } from './serial-queue.ts';
 
-/** Events that a step looks through at most. */
+/** Maximum events searched for the target of one step. */
 const MAX_STEP_EVENTS = 20_000;
 
 const WANTED: Readonly<Record<StepUnit, Wanted>> = {
@@ -46,7 +46,7 @@ export const play: Handler<'play'> = (context, { speed: at, toTip = false, until
     return null;
   });
 
-/** Reached by what has happened already, however long it is. */
+/** Builds a stop condition with no event limit, for targets that are already recorded. */
 const standing = (there: (run: LiveRun) => boolean): Until => ({
   holds: (_record, run) => there(run),
   done: () => undefined,
@@ -79,7 +79,7 @@ export const step: Handler<'step'> = (context, { unit, direction }) => {
   });
 };
 
-// Looked for first, then gone to: what does not come soon does not carry the run away.
+// Finds the target before advancing, so that a failed search leaves the run unchanged.
 async function forwards(context: HandlerContext, run: LiveRun, unit: StepUnit, wish: number): Promise<void> {
   const stuck = run.stuck();
   if (stuck !== null) throw new Refused(stuck);
@@ -89,7 +89,7 @@ async function forwards(context: HandlerContext, run: LiveRun, unit: StepUnit, w
   await goForward(context, run, () => run.timeline.shown.event >= to, wish, MAX_STEP_EVENTS);
 }
 
-// On until an event of its own is the one; or something newer is wished for. Whether it was.
+// Advances until `isTarget` holds, `bound` events have passed or a newer request cancels. Returns whether the target was reached.
 async function goForward(context: HandlerContext, run: LiveRun, there: () => boolean, wish: number, bound: number): Promise<boolean> {
   const slice = context.queue.slice();
   for (let n = 1; n <= bound && context.wishes === wish; n++) {
@@ -104,7 +104,7 @@ export const seek: Handler<'seek'> = (context, { event, at = null }) => seekBy(c
 
 export const seekTime: Handler<'seek-time'> = (context, { at }) => seekBy(context, (run) => run.timeline.seekTime(at), at);
 
-// Latest wins: what a newer wish has overtaken is not done.
+// The latest seek wins: a superseded seek is skipped.
 function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number | null): Promise<null> {
   const wish = context.wishes;
   return changing(context, async (run) => {
@@ -119,7 +119,7 @@ function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number 
 
 export const holds: Handler<'holds'> = (context, { condition: text }) => looking(context, (run) => ({ holds: isSo(read(run, text), run) }));
 
-/** The reply comes when the condition holds, or something else has ended the waiting; the queue is free meanwhile. */
+/** Replies when the condition holds or the wait is interrupted. The queue stays free during playback. */
 export const runUntil: Handler<'run-until'> = async (context, { condition: text, speed: at, from }) => {
   const wish = context.wishes;
   const waiting = await changing(context, async (run) => {
@@ -140,16 +140,16 @@ export const runUntil: Handler<'run-until'> = async (context, { condition: text,
   });
   context.sender.flush(true);
   const reply = await waiting.reply;
-  return context.queue.run(() => reply); // after what the pump has still to store
+  return context.queue.run(() => reply); // Reply after the playback loop's pending writes.
 };
 
-/** A state may hold already; a moment is brought by an event still to come. */
+/** Checks the displayed state only. A condition on an event can only be met by a later event. */
 function isSoAlready(condition: Condition, { timeline }: LiveRun): boolean {
   const { world, violation } = timeline.shown;
   return conditionHolds(condition, null, world, violation);
 }
 
-// What was shown after `from` happens once more, at once: had the condition held meanwhile, the run stands there again, and not past it.
+// Replays the events after `from` and stops at the first one where the condition held. Returns whether there was one.
 async function wasSo(context: HandlerContext, run: LiveRun, condition: Condition, from: EventNumber, wish: number): Promise<boolean> {
   const { timeline } = run;
   const seen = timeline.shown.event;

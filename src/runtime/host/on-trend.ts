@@ -1,5 +1,5 @@
-// What the run brought over virtual time, from the beginning of the branch shown to its tip: executed again on a moment of its own, which is kept, so
-// that the next time only what is new is executed. Nothing here changes the run, and the run may go on meanwhile.
+// Computes metrics over virtual time for the displayed branch. The branch is replayed on a cached copy, so each request executes only new
+// events and the run can continue meanwhile.
 import type { EventNumber } from '../../base/units.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { Trend } from '../../core/metrics/trend.ts';
@@ -8,11 +8,11 @@ import { looking } from './handler-context.ts';
 import type { HandlerContext, Handler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** How far a branch has been followed. */
+/** Cached progress of replaying a branch for its trend. */
 export interface TrendSoFar {
   readonly run: LiveRun;
   readonly branch: number;
-  /** The branch's, as far as it has been followed. */
+  /** The branch's journal at the time of the last replay. */
   readonly journal: readonly JournalEntry[];
   readonly moment: Moment;
   readonly trend: Trend;
@@ -29,7 +29,7 @@ export const trend: Handler<'trend'> = async (context) => {
   return { branch: from.branch, event: tip, at, ...from.trend.seen() };
 };
 
-// What is there is gone on with where it is of this very branch; while it is at work nobody else has it.
+// Reuses the cached progress if it matches this branch. The cache is cleared while in use so that no other request shares it.
 function takeUp(context: HandlerContext, run: LiveRun, branch: number, journal: readonly JournalEntry[], tip: EventNumber): TrendSoFar {
   const known = context.trend;
   context.trend = null;

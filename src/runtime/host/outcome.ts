@@ -1,4 +1,4 @@
-// What has come of a run up to a moment, in a few numbers that can be set beside another's. Looks at a moment, changes nothing.
+// Summarizes a run's state in a few numbers, for comparison with another run.
 import { printDigest } from '../../base/digest.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { sameEntry } from '../../protocols/common/entry.ts';
@@ -23,14 +23,14 @@ export function outcomeOf({ event, at, world, checks, counters, violation }: Mom
   };
 }
 
-// A node that is down has nothing but its disk.
+// A crashed node has no state machine, so it has no digest.
 function nodeOutcome(world: AnyWorld, n: AnyNode): OutcomeNode {
   const { id, status, promised, appliedIndex } = projectNode(world, n, []);
   const digest = status === 'crashed' ? '' : printDigest(n.node.machine.digest());
   return { node: id, status, promised: promised?.text ?? '', applied: appliedIndex, digest };
 }
 
-/** The first slot in which both have chosen, and not the same. */
+/** Returns the first slot in which the two runs chose different entries, or null. */
 export function firstOtherSlot(a: Moment, b: Moment): Comparison['slot'] {
   const last = Math.min(a.checks.lastChosen(), b.checks.lastChosen());
   for (let slot = 1; slot <= last; slot++) {

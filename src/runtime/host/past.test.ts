@@ -1,4 +1,4 @@
-// A long run opens at the latest moment that was kept of it: whole, with its past, and without being executed from its beginning.
+// Tests that a long run reopens from its latest persisted keyframe, with its history and without a full replay.
 import { describe, expect, it, vi } from 'vitest';
 import { KEEP_EVERY } from '../../core/history/keyframes.ts';
 import { Moment } from '../../core/history/moment.ts';
@@ -9,7 +9,7 @@ import { config, Page, SEEN_MILLIS } from './testing.ts';
 
 const EVENTS = 2 * KEEP_EVERY + 5_000;
 
-/** A page whose run has come so far, standing still. */
+/** Returns a paused page whose run has at least `EVENTS` events. */
 async function longRun(): Promise<Page> {
   const page = await Page.open();
   await page.ask('open-config', { title: 'Long', config: config({ thinkMicros: 2_000 }) });
@@ -17,13 +17,13 @@ async function longRun(): Promise<Page> {
   return page;
 }
 
-/** The digest after so many events, and what the time track shows. */
+/** Seeks to `event` and returns the digest there. */
 async function at(page: Page, event: number): Promise<string> {
   await page.ask('seek', { event });
   return (await page.ask('digest')).digest;
 }
 
-/** Counts events executed, by whatever moment. */
+/** Counts the events executed by all `Moment` instances. */
 function counting(): { events: number } {
   const counted = { events: 0 };
   const step = Object.getOwnPropertyDescriptor(Moment.prototype, 'step')!.value as Moment['step'];
@@ -35,7 +35,7 @@ function counting(): { events: number } {
 }
 
 describe('a long run', () => {
-  it('opens in a moment: the same run with the same past, branches and marks', { tags: ['slow'] }, async () => {
+  it('reopens without a full replay, with the same history, branches and markers', { tags: ['slow'] }, async () => {
     const page = await longRun();
     await page.ask('seek', { event: KEEP_EVERY + 100 });
     await page.ask('input', { input: { kind: 'crash', node: 1 } });
@@ -69,7 +69,7 @@ describe('a long run', () => {
     expect(await again.ask('open-trace', { name: 'x', text })).toEqual({ note: null });
   });
 
-  it('is executed from its beginning where the moments are gone, of another run, or wrong', { tags: ['soak'] }, async () => {
+  it('is replayed from the start if keyframes are missing, from another run or corrupt', { tags: ['soak'] }, async () => {
     const page = await longRun();
     const digest = await page.ask('digest');
     page.kill();
@@ -90,7 +90,7 @@ describe('a long run', () => {
     }
   });
 
-  it('is found whole after a kill while a moment is being written', { tags: ['slow'] }, async () => {
+  it('is intact after a kill during a keyframe write', { tags: ['slow'] }, async () => {
     const page = await Page.open();
     await page.ask('open-config', { title: 'Long', config: config({ thinkMicros: 2_000 }) });
     const { moments } = page.device.latest;
@@ -106,7 +106,7 @@ describe('a long run', () => {
     expect(writes).toBeGreaterThan(1);
   });
 
-  it('keeps few moments however long it is, evenly, among them the latest', { tags: ['soak'] }, async () => {
+  it('keeps a bounded, evenly spaced set of keyframes that includes the latest', { tags: ['soak'] }, async () => {
     const table = makeMemoryMoments();
     const past = new Past(table, true, 4);
     past.begin('a run');

@@ -33,7 +33,7 @@ it('opens a scenario on its named engine without a notice, and keeps the run if 
   expect([await engineOfRun(page), page.run.id, page.notices]).toEqual([3, id, []]);
 });
 
-it('gives an earlier engine only conditions that the current parser understands', async () => {
+it('gives a legacy engine only conditions that the current parser understands', async () => {
   const page = await openPage();
   await page.ask('open-scenario', { title: 'Old', scenario: 'engine 3\ncluster 3 exact\ntimeout n1' });
   expect(await page.ask('run-until', { condition: 'arrival Promise from n2 to n1', speed: null })).toMatchObject({ reached: true });

@@ -1,4 +1,5 @@
-// Where in virtual time the person is: it stands, or it moves at `speed` with real time. The pump executes what it has passed.
+// The user's position in virtual time. It is either paused or advances with real time at `speed`. The playback loop executes the events
+// that it passes.
 import type { Micros } from '../../base/units.ts';
 
 const MICROS_PER_MILLI = 1000;
@@ -7,7 +8,7 @@ export class Playhead {
   playing = false;
   speed = 1;
   private anchor: Micros = 0;
-  /** Real time in ms when it was at the anchor. */
+  /** Real time in ms at which the playhead was at `anchor`. */
   private since = 0;
   private readonly now: () => number;
 
@@ -15,12 +16,11 @@ export class Playhead {
     this.now = now;
   }
 
-  /** Its virtual time. */
+  /** Returns the current virtual time. */
   at(): Micros {
     return this.playing ? Math.floor(this.anchor + (this.now() - this.since) * MICROS_PER_MILLI * this.speed) : this.anchor;
   }
 
-  /** It is here, now. */
   set(at: Micros): void {
     this.anchor = at;
     this.since = this.now();
@@ -42,7 +42,7 @@ export class Playhead {
     this.speed = speed;
   }
 
-  /** Real ms until it comes to a virtual time. */
+  /** Returns the real time in ms until the playhead reaches `at`. */
   millisTo(at: Micros): number {
     return Math.max(0, (at - this.at()) / MICROS_PER_MILLI / this.speed);
   }

@@ -1,38 +1,40 @@
-// The part of the protocol about where a run comes from: the start, the runs that this browser keeps, and those that are opened.
+// Worker requests and replies for starting, opening and managing stored runs.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Config } from '../../core/sim/config.ts';
 import type { Notice } from './protocol.ts';
 
 export type RunRequest =
-  /** The first message: resume a run that is kept, or begin with `fallback` where none is. `powerFailure`: restart every node from its stored disk. */
+  /**
+   * The first request. Resumes a stored run, or opens `fallback` if there is none. `powerFailure` restarts every node from its stored disk.
+   */
   | ({ readonly type: 'start'; readonly fallback: Fallback; readonly powerFailure: boolean } & StartFrom)
-  /** Begins a new run; the one before is kept. */
+  /** Starts a new run. The previous run stays stored. */
   | { readonly type: 'open-scenario'; readonly title: string; readonly scenario: string }
-  /** `at`: shown first at that virtual time; otherwise at the start. */
+  /** `at` is the virtual time to display first. Defaults to the start. */
   | { readonly type: 'open-config'; readonly title: string; readonly config: Config; readonly at?: Micros }
   | { readonly type: 'open-trace'; readonly name: string; readonly text: string }
-  /** Executes the run that is open by today’s engine, as a run of its own beside it. */
+  /** Replays the open run on the current engine and stores the result as a separate run. */
   | { readonly type: 'move-run' }
   /** Finds one engine on which all the scenarios finish. Opens nothing. */
   | { readonly type: 'choose-engine'; readonly scenarios: readonly string[] }
-  /** Ends the opening of a file that is under way. */
+  /** Cancels opening a file. */
   | { readonly type: 'stop-opening' }
-  /** The runs that are kept, the one used last first. */
+  /** Lists the stored runs, most recently used first. */
   | { readonly type: 'runs' }
   | { readonly type: 'open-run'; readonly run: string }
   | { readonly type: 'rename-run'; readonly run: string; readonly title: string }
   | { readonly type: 'remove-run'; readonly run: string }
-  /** Any of them as a trace file's text. */
+  /** Exports a stored run as trace text. */
   | { readonly type: 'save-run'; readonly run: string };
 
-/** What each reply carries. */
+/** Reply value for each request type. */
 export interface RunReplies {
   start: null;
   'open-scenario': null;
   'open-config': null;
-  /** A sentence where the trace could be followed only in part, or null. */
+  /** `note` explains why the trace was only partly replayed or verified, or is null. */
   'open-trace': { readonly note: string | null };
-  /** What is another thing there, in a sentence or two. */
+  /** `says` describes how the migrated run differs. */
   'move-run': { readonly says: string };
   /** `notice` announces a fallback. `events` has the length of each scenario's run. */
   'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
@@ -44,21 +46,21 @@ export interface RunReplies {
   'save-run': { readonly name: string; readonly text: string };
 }
 
-/** Which run the page wants, and what it knows of other tabs. */
+/** Specifies which run to open and how to coordinate with other tabs. */
 export interface StartFrom {
-  /** The path of the page's folder: whose runs are meant. */
+  /** Path of the page's folder, which selects the set of stored runs. */
   readonly home?: string;
-  /** A kept run by its id; otherwise the one used last. */
+  /** ID of the stored run to open. Defaults to the most recently used. */
   readonly wanted?: string | null;
-  /** None of them: a new one begins with the fallback. */
+  /** Start a new run from the fallback instead of opening a stored run. */
   readonly fresh?: boolean;
-  /** Tokens of tabs that are gone. */
+  /** Tokens of tabs that have closed. */
   readonly left?: readonly string[];
-  /** Goes on here, where another tab has the run. */
+  /** Take over the run if another tab owns it. */
   readonly take?: boolean;
-  /** Another tab has just taken the run: here it is only looked at. */
+  /** Open read-only, because another tab has just taken over the run. */
   readonly look?: boolean;
-  /** What the page showed when it was left: the run goes on from there. */
+  /** The position displayed when the page was closed. The run resumes there. */
   readonly shown?: Shown | null;
 }
 
@@ -68,32 +70,32 @@ export interface Shown {
   readonly at: Micros;
 }
 
-/** A run that this browser keeps. */
+/** List entry for a run stored in this browser. */
 export interface KeptRun {
   readonly id: string;
   readonly title: string;
-  /** ms since 1970. */
+  /** Creation time, in ms since the Unix epoch. */
   readonly begun: number;
   readonly used: number;
   readonly events: EventNumber;
   readonly at: Micros;
-  /** What it takes in the browser's storage, about. */
+  /** Approximate size in browser storage. */
   readonly bytes: number;
-  /** A person has done or written something in it. */
+  /** True if the user has acted in the run or annotated it. */
   readonly touched: boolean;
-  /** The run is not an unchanged built-in world, so it is never evicted. */
+  /** The run is not an unchanged built-in scenario, so it is never evicted. */
   readonly custom?: boolean;
 }
 
-/** What begins where nothing is stored: the trace where there is one, and the scenario where there is none or it cannot be opened. */
+/** The run to open when nothing is stored: `trace` if it is given and valid, otherwise `scenario`. */
 export interface Fallback {
   readonly title: string;
   readonly scenario: string;
-  /** `event`: the moment that is shown first; null: its end. */
+  /** `event` is the event to display first, or null for the end of the trace. */
   readonly trace?: { readonly name: string; readonly text: string; readonly event: EventNumber | null };
 }
 
-/** Events executed, of all. */
+/** Number of events replayed so far while opening a run, and the total. */
 export interface OpeningProgress {
   readonly done: EventNumber;
   readonly total: EventNumber;

@@ -1,5 +1,5 @@
-// What the page and the engine's worker say to one another. Every request gets exactly one reply with its id: a value or a sentence.
-// The page imports this file's types and nothing else of the worker.
+// Messages between the page and the engine worker. Every request gets exactly one reply with its ID, carrying a value or an error. The page
+// imports only the types in this file from the worker.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Bookmark } from '../../core/history/about.ts';
 import type { TrendSeen } from '../../core/metrics/trend.ts';
@@ -15,13 +15,13 @@ export type { Fallback, KeptRun, OpeningProgress, Shown, StartFrom } from './pro
 
 export type Request =
   | RunRequest
-  /** The run as a trace file's text. */
+  /** Exports the run as trace text. */
   | { readonly type: 'save' }
-  /** The same as short as it can be, and the moment shown: for a link. */
+  /** Exports a minimal trace and the displayed event, for a link. */
   | { readonly type: 'link' }
   /**
-   * `toTip`: where it begins in the past, it stands still again at the tip. `until`: just after so many events it stands still. `mayStand`: a run
-   * that cannot go on is no error.
+   * Starts playback. `toTip`: if starting in the past, pause at the tip. `until`: pause after this event count. `mayStand`: do not fail if
+   * the run cannot advance.
    */
   | {
       readonly type: 'play';
@@ -32,49 +32,52 @@ export type Request =
     }
   | { readonly type: 'pause' }
   | { readonly type: 'speed'; readonly speed: number }
-  /** Goes on to just after the next (previous) event, message delivery, choice of a slot, phase change, or landmark. */
+  /** Moves to just after the next or previous event, message delivery, chosen slot, phase change or landmark. */
   | { readonly type: 'step'; readonly unit: StepUnit; readonly direction: 1 | -1 }
-  /** `at`: where the playhead stands between that event and the next; absent: at the event. */
+  /** `at` positions the playhead between this event and the next. Defaults to the event's time. */
   | { readonly type: 'seek'; readonly event: EventNumber; readonly at?: Micros }
-  /** By virtual time: to just after the last event at or before it, the playhead at `at`. */
+  /** Seeks to just after the last event at or before virtual time `at`, and puts the playhead at `at`. */
   | { readonly type: 'seek-time'; readonly at: Micros }
   /**
-   * Plays from the shown moment until the condition (src/core/scenario, Conditions) holds, at `speed`; null: goes there at once. Answered when it
-   * holds, or when something else ends it first: a pause, a step, a seek, another run, a violation, 100,000 events. `from`: judged is all that
-   * happened after that event of the branch, so that it comes to the same moment however late, or often, it is asked for.
+   * Plays from the displayed state until the condition (see Conditions in src/core/scenario) holds. A null `speed` jumps there immediately.
+   * Replies when the condition holds, or earlier on a pause, step, seek, run change, violation or after 100,000 events. With `from`, all
+   * events after that one are evaluated, so late or repeated requests reach the same state.
    */
   | { readonly type: 'run-until'; readonly condition: string; readonly speed: number | null; readonly from?: EventNumber }
-  /** Whether the condition holds at the shown moment. */
+  /** Checks whether the condition holds in the displayed state. */
   | { readonly type: 'holds'; readonly condition: string }
-  /** An act at the shown moment. In the past it forks. */
-  /** `joined`: made by the same press as the one before; one undo takes both back. */
+  /** Applies a user action at the displayed state. An action in the past forks a branch. */
+  /** `joined`: part of the same gesture as the previous input, so one undo reverts both. */
   | { readonly type: 'input'; readonly input: Input; readonly joined?: boolean }
-  /** Which slots the log grid shows; null: follow the tip of the log. */
+  /** Sets which slots the log grid shows. A null `firstSlot` follows the end of the log. */
   | { readonly type: 'view'; readonly firstSlot: Slot | null; readonly slots: number }
   | { readonly type: 'events'; readonly from: EventNumber; readonly count: number }
-  /** Events that fit, counted from `before` backwards (null: from the shown moment), at most `limit`. */
+  /** Finds up to `limit` matching events, searching backward from `before`, or from the displayed event if it is null. */
   | { readonly type: 'find-events'; readonly filter: EventFilter; readonly before: EventNumber | null; readonly limit: number }
   | { readonly type: 'slot-detail'; readonly slot: Slot }
   | { readonly type: 'stored-rows'; readonly node: NodeId; readonly from: number; readonly count: number }
-  /** How the node came back from its disk at the event: steps `from` … of the story, at most `count`. */
+  /** Describes how the node recovered from its disk at `event`. Returns up to `count` steps, starting at `from`. */
   | { readonly type: 'recovery'; readonly node: NodeId; readonly event: EventNumber; readonly from: number; readonly count: number }
   /**
-   * Messages, syncs and events of the current branch from `from` to `to`, for the space–time diagram; where there are too many, those around
-   * `about`. A newer one ends the one that is being made, which is answered with null.
+   * Returns the current branch's messages, syncs and events between `from` and `to`, for the space-time diagram. If there are too many,
+   * returns those around `about`. A newer request cancels a pending one, which replies null.
    */
   | { readonly type: 'space-time'; readonly from: Micros; readonly to: Micros; readonly about: Micros; readonly heartbeats: boolean }
-  /** A message of the current branch in full, wherever it is by now. */
+  /** Returns the details of a message in the current branch, whether or not it is still in flight. */
   | { readonly type: 'past-flight'; readonly flight: number; readonly sentBy: EventNumber }
   | { readonly type: 'switch-branch'; readonly branch: number }
   | { readonly type: 'rename-branch'; readonly branch: number; readonly name: string }
-  /** With all that leave from it. */
+  /** Removes a branch and its descendants. */
   | { readonly type: 'remove-branch'; readonly branch: number }
-  /** Has back what was removed last. */
+  /** Restores the most recently removed branches. */
   | { readonly type: 'restore-branches' }
-  /** Where two branches part, and what came of it; `comparing` messages say how far it is. A second one ends the first. */
+  /** Compares two branches, reporting progress in `comparing` messages. A new request cancels a pending one. */
   | { readonly type: 'compare-branches'; readonly branches: readonly [number, number] }
   | { readonly type: 'stop-comparing' }
-  /** A history that was found elsewhere: a branch that leaves the run after `event` events, executed up to `tip`, and shown from its beginning. */
+  /**
+   * Adds an externally computed history as a branch that forks after `event` events. It is executed up to `tip` and displayed from the
+   * fork.
+   */
   | {
       readonly type: 'add-branch';
       readonly branch: number;
@@ -84,50 +87,50 @@ export type Request =
       readonly tip: EventNumber;
     }
   | { readonly type: 'undo' }
-  /** What is written about the run as a whole. */
+  /** Sets the run's metadata. */
   | { readonly type: 'about'; readonly title: string; readonly author: string; readonly notes: string }
-  /** A bookmark at that moment, or other words for the one that is there. */
+  /** Adds a bookmark, or replaces the text of the bookmark at that event. */
   | { readonly type: 'put-bookmark'; readonly bookmark: Bookmark }
   | { readonly type: 'remove-bookmark'; readonly branch: number; readonly event: EventNumber }
-  /** Whether what the clients saw up to the shown moment is linearizable (I10). */
+  /** Checks whether the client history up to the displayed event is linearizable (I10). */
   | { readonly type: 'check-history' }
-  /** What the branch brought over time, up to its tip. */
+  /** Returns the branch's metrics over time, up to its tip. */
   | { readonly type: 'trend' }
-  /** The run up to the moment shown as an assignment’s file, with a bookmark there that holds the question and the goals. */
+  /** Exports the run up to the displayed event as an assignment file, with the question and goals in a bookmark at that event. */
   | { readonly type: 'assignment'; readonly title: string; readonly text: string }
-  /** Which of these conditions have held on the branch shown, up to its tip, after `from` events and by the virtual time `by`. */
+  /** Reports which goals were met on the displayed branch after event `from` and by virtual time `by`. */
   | { readonly type: 'goals'; readonly goals: readonly string[]; readonly from: EventNumber; readonly by: Micros | null }
-  /** For tests and for the console: the digest at the shown moment. */
+  /** Returns the digest of the displayed state, for tests and the console. */
   | { readonly type: 'digest' }
-  /** The page has painted the last frame and wants the next. */
+  /** The page has painted the last frame and is ready for the next. */
   | { readonly type: 'painted' };
 
 export type StepUnit = 'event' | 'message' | 'commit' | 'phase' | 'landmark';
 
 export interface EventFilter {
   readonly text: string;
-  /** Empty: all. */
+  /** An empty list matches all topics. */
   readonly topics: readonly EventTopic[];
-  /** 0: anyone. */
+  /** 0 matches any actor. */
   readonly actor: number;
   /** Leave out routine events. */
   readonly notableOnly: boolean;
 }
 
-/** What each request's reply carries. */
+/** Reply value for each request type. */
 export interface Replies extends RunReplies {
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };
   play: null;
   pause: null;
   speed: null;
-  /** Where the run stood before: to be had back by a seek. Null from an earlier engine. */
+  /** The position before the step, so that a seek can return to it. Legacy engines reply null. */
   step: { readonly event: EventNumber; readonly at: Micros } | null;
   seek: null;
   'seek-time': null;
   'run-until': { readonly reached: boolean; readonly event: EventNumber };
   holds: { readonly holds: boolean };
-  /** The branch that was made, when the act forked. */
+  /** `forked` is the ID of the new branch, if the action forked. */
   input: { readonly forked: number | null };
   view: null;
   events: readonly DescribedEvent[];
@@ -142,23 +145,23 @@ export interface Replies extends RunReplies {
   'space-time': (SpaceTime & { readonly branch: number }) | null;
   'past-flight': {
     readonly flight: FlightFrame;
-    /** Null: it is under way still. */
+    /** Null if the message is still in flight. */
     readonly ended: { readonly event: EventNumber; readonly at: Micros; readonly lost: boolean } | null;
   };
   'switch-branch': null;
   'rename-branch': null;
-  /** How many went. */
+  /** Number of branches removed. */
   'remove-branch': { readonly removed: number };
   'restore-branches': null;
   'compare-branches': Comparison;
   'stop-comparing': null;
   'add-branch': { readonly branch: number };
-  /** What was undone, in words, or null when there was nothing. */
+  /** Description of the undone action, or null if there was nothing to undo. */
   undo: { readonly undone: string | null };
   about: null;
-  /** As it stands: of the eldest of the branches that share the moment. */
+  /** The bookmark as stored, attached to the oldest branch that contains the event. */
   'put-bookmark': Bookmark;
-  /** What is gone, to put it back. */
+  /** The removed bookmark, so that it can be restored. */
   'remove-bookmark': Bookmark;
   'check-history': HistoryReport;
   trend: TrendFrame;
@@ -168,24 +171,24 @@ export interface Replies extends RunReplies {
   painted: null;
 }
 
-/** The clients' history, judged key by key. */
+/** Result of checking the client history for linearizability, key by key. */
 export interface HistoryReport {
-  /** The moment of which it speaks: so many events. */
+  /** The report covers the run up to this event count. */
   readonly event: EventNumber;
-  /** In all; of these without an answer, and answered stale (not judged: Q5). */
+  /** Total operations. `unknown` counts those without a reply, and `stale` those with a stale reply, which are not checked (Q5). */
   readonly operations: number;
   readonly unknown: number;
   readonly stale: number;
   readonly keys: number;
-  /** Operations of long ago that are not kept any more: judged is what came after them. */
+  /** Number of old operations that were discarded. Only later operations are checked. */
   readonly forgotten: number;
-  /** Keys whose history is too tangled to be judged. */
+  /** Keys whose history is too complex to check. */
   readonly undecided: readonly string[];
-  /** Null: linearizable, where nothing is undecided. */
+  /** The counterexample. Null means linearizable, provided that `undecided` is empty. */
   readonly window: HistoryWindow | null;
 }
 
-/** The smallest part of one key's history that no order explains. */
+/** The smallest part of one key's history that cannot be linearized. */
 export interface HistoryWindow {
   readonly key: string;
   readonly says: string;
@@ -195,23 +198,23 @@ export interface HistoryWindow {
 
 export interface HistoryOperation {
   readonly client: number;
-  /** `c1#7`. */
+  /** Command name, such as `c1#7`. */
   readonly command: string;
-  /** `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
+  /** Description, such as `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
   readonly text: string;
   readonly operation: string;
-  /** What it was answered: `1 (version 1)`; '' where it was not. */
+  /** The result that the client received, such as `1 (version 1)`, or '' if there was none. */
   readonly told: string;
   readonly invoked: EventNumber;
   readonly invokedAt: Micros;
-  /** Null: its outcome is unknown. */
+  /** Null if the outcome is unknown. */
   readonly answered: EventNumber | null;
   readonly answeredAt: Micros | null;
-  /** Its answer fits no order. */
+  /** True if no linearization explains this operation's result. */
   readonly wrong: boolean;
 }
 
-/** What a branch brought, bin by bin of virtual time from 0; the last bin ends at its tip. */
+/** A branch's metrics in bins of virtual time, from 0 to its tip. */
 export interface TrendFrame extends TrendSeen {
   readonly branch: number;
   readonly event: EventNumber;
@@ -229,109 +232,108 @@ export interface BranchFrame {
   readonly tipEvent: EventNumber;
   readonly tipAt: Micros;
   readonly current: boolean;
-  /** What was done differently where it begins, in words: “Crash n1”, “Without “Crash n1””; '' where nobody acted there. */
+  /** How the branch differs from its parent at the fork, such as "Crash n1". '' if there was no action there. */
   readonly did: string;
-  /** How many acts of a person are its own. */
+  /** Number of user actions made on this branch. */
   readonly acts: number;
-  /** It ends where a check does not hold, or where the engine halted. */
+  /** Set if the branch ends in an invariant violation or an engine halt. */
   readonly stops: 'violation' | 'halt' | null;
 }
 
-/** Two branches of a run side by side. */
+/** Result of comparing two branches of a run. */
 export interface Comparison {
-  /** The first event that is not the same; null: they are the same as far as both go. */
+  /** The first event that differs, or null if the branches are identical up to the end of the shorter one. */
   readonly parts: EventNumber | null;
   readonly partsAt: Micros;
-  /** Of the run that both have, after so many events: found equal by executing it on both. */
+  /** The shared prefix. Its digest is verified by replaying both branches. */
   readonly common: { readonly events: EventNumber; readonly digest: string; readonly last: readonly DescribedEvent[] };
   readonly sides: readonly [ComparedSide, ComparedSide];
-  /** The first slot in which other things are chosen, and what; null: none. */
+  /** The first slot in which the branches chose different entries, and those entries. Null if there is none. */
   readonly slot: { readonly slot: Slot; readonly chosen: readonly [string, string] } | null;
-  /** Where the shorter of them ends. */
+  /** Virtual time at which the shorter branch ends. */
   readonly until: Micros;
 }
 
 export interface ComparedSide {
   readonly branch: number;
   readonly name: string;
-  /** What was done in it from there on: the first few, and how many in all. */
+  /** The first few user actions after the divergence. `actCount` is the total. */
   readonly acts: readonly { readonly event: EventNumber; readonly at: Micros; readonly text: string }[];
   readonly actCount: number;
-  /** From there on; between two that do not follow one another everything is as on the other side. */
+  /** Selected events after the divergence. Events omitted between them are the same on both sides. */
   readonly events: readonly DescribedEvent[];
-  /** Acts aside, the first event that the other side has not. Null: none, as far as both go. */
+  /** The first event, other than a user action, that the other branch lacks. Null if there is none. */
   readonly differs: EventNumber | null;
   readonly end: Outcome;
-  /** When the shorter of them ends. */
+  /** Outcome at the time the shorter branch ends. */
   readonly meanwhile: Outcome;
 }
 
-/** What has come of a run up to a moment. */
+/** Summary of a run's state at one event. */
 export interface Outcome {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
-  /** Slots in which something is chosen, whoever knows it. */
+  /** Number of chosen slots, whether or not any node knows they are chosen. */
   readonly chosen: number;
   readonly acknowledged: number;
   readonly elections: number;
   readonly messages: number;
   readonly nodes: readonly OutcomeNode[];
-  /** `I1: …`, or ''. */
+  /** The violation, such as `I1: ...`, or ''. */
   readonly violation: string;
 }
 
 export interface OutcomeNode {
   readonly node: NodeId;
   readonly status: NodeStatus;
-  /** `3.n1`, or ''. */
+  /** Promised ballot, such as `3.n1`, or ''. */
   readonly promised: string;
   readonly applied: Slot;
-  /** Of state and sessions after it. */
+  /** Digest of the state machine and client sessions after the applied slot. */
   readonly digest: string;
 }
 
-/** A bookmark, with the virtual time of its moment. */
+/** A bookmark with the virtual time of its event. */
 export interface BookmarkFrame extends Bookmark {
   readonly at: Micros;
 }
 
-/** A stretch of the timeline under one leader. */
+/** A time range during which one node is leader. */
 export interface LeaderSpan {
   readonly from: Micros;
-  /** Null: it goes on. */
+  /** Null if the node is still leader. */
   readonly to: Micros | null;
   readonly node: NodeId;
   readonly ballot: string;
 }
 
-/** What the page needs to know of the run as a whole. Sent when it changed. */
+/** Run-level state for the page. Sent whenever it changes. */
 export interface RunFrame {
-  /** Its id among the runs that are kept. */
+  /** The run's ID in the list of stored runs. */
   readonly id: string;
-  /** What this tab holds it by. */
+  /** Token with which this tab owns the run. */
   readonly token: string;
   readonly title: string;
   readonly author: string;
   readonly notes: string;
-  /** Of all branches; by branch and event. */
+  /** Bookmarks of all branches, sorted by branch and event. */
   readonly bookmarks: readonly BookmarkFrame[];
   readonly session: string;
   readonly tipEvent: EventNumber;
   readonly tipAt: Micros;
   readonly branches: readonly BranchFrame[];
   readonly marks: readonly TimelineMark[];
-  /** Marks left out because there are too many to send. */
+  /** Number of markers omitted because there are too many to send. */
   readonly marksOmitted: number;
   readonly leaderSpans: readonly LeaderSpan[];
-  /** Times that took part in the marks are of the current branch. */
   readonly storage: StorageState;
-  /** Opened elsewhere: everything can be looked at, nothing changed. */
+  /** True if another tab owns the run. */
   readonly readOnly: boolean;
   readonly canUndo: boolean;
-  /** How many acts of a person the run has, on all its branches: what its script did is none. */
+  /** Number of user actions on all branches, excluding scripted inputs. */
   readonly acts: number;
-  /** The engine stopped on a bug of its own: what it said. */
+  /** The error message, if the engine halted on an internal bug. */
   readonly halted: string | null;
 }
 
@@ -339,7 +341,7 @@ export type StorageState =
   | { readonly kind: 'indexeddb'; readonly commits: number; readonly rows: number }
   | { readonly kind: 'memory'; readonly why: string };
 
-/** Something the person should know: stays until dismissed unless it says otherwise. */
+/** A message for the user. By default it stays visible until dismissed. */
 export interface Notice {
   readonly id: string;
   readonly tone: 'info' | 'warning' | 'error';
@@ -350,7 +352,7 @@ export interface Notice {
 export type FromWorker =
   | { readonly type: 'reply'; readonly id: number; readonly ok: true; readonly value: Replies[keyof Replies] }
   | { readonly type: 'reply'; readonly id: number; readonly ok: false; readonly error: string }
-  /** `shownAt`: the playhead's virtual time now; it advances at `speed` until the frame's `nextAt` while `playing`. */
+  /** `shownAt` is the playhead's current virtual time. While `playing`, it advances at `speed` up to the frame's `nextAt`. */
   | {
       readonly type: 'frame';
       readonly frame: Frame;
@@ -359,12 +361,12 @@ export type FromWorker =
       readonly speed: number;
       readonly live: boolean;
     }
-  /** `engine`: the version of the engine that executes it. */
+  /** `engine` is the version of the engine that executes the run. */
   | { readonly type: 'run'; readonly run: RunFrame; readonly engine?: number }
-  /** A file is executed again before it is shown; null: no more. */
+  /** Progress of replaying a run before it is displayed. Null when finished. */
   | { readonly type: 'opening'; readonly progress: OpeningProgress | null }
-  /** A comparison that takes long: events looked at, of at most so many. */
+  /** Progress of a long branch comparison. `total` is an upper bound. */
   | { readonly type: 'comparing'; readonly done: number; readonly total: number }
   | { readonly type: 'notice'; readonly notice: Notice }
-  /** Another tab has gone on with the run: nothing here is stored any more. */
+  /** Another tab has taken over the run, so this tab stores no further changes. */
   | { readonly type: 'taken' };

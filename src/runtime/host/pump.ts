@@ -1,6 +1,6 @@
-// Plays: executes what the playhead has passed, in slices of a few milliseconds, and sleeps until the next event is due. The wall clock
-// decides how many events a slice runs, never which (T5). At a speed that cannot be held it runs as fast as it can, and the playhead waits. The
-// store follows a little behind; where it falls back further, playing waits for it.
+// The playback loop. Executes the events that the playhead has passed, in time slices of a few milliseconds, then sleeps until the next
+// event is due. The wall clock affects how many events a slice runs, never which ones (T5). If the speed cannot be sustained, the playhead
+// is held back. Playback also waits if storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
 import type { AnyRecord } from '../../core/sim/events.ts';
 import type { LiveRun } from './live-run.ts';
@@ -8,24 +8,24 @@ import type { Playhead } from './playhead.ts';
 import type { Sender } from './sender.ts';
 import { LOOK_EVERY, type SerialQueue } from './serial-queue.ts';
 
-/** Longest sleep: a change of speed or an act wakes it anyway. */
+/** Maximum sleep. A speed change or an action wakes the loop earlier. */
 const MAX_SLEEP_MILLIS = 500;
-/** Real time between two commits while nothing is shown that waits for one: a page that is not seen paints nothing. */
+/** Interval between commits when no frame triggers one, such as in a hidden page. */
 const COMMIT_EVERY_MILLIS = 100;
-/** A commit that takes longer makes the run wait. */
+/** Playback waits for a commit that takes longer than this. */
 const MOST_BEHIND_MILLIS = 300;
-/** Real time by which the run may be late and still catch up. */
+/** Maximum lag, in real time, that playback tries to catch up on. */
 const MOST_LATE_MILLIS = 500;
-/** Events that a run-until waits for at most. */
+/** Maximum events executed by one run-until request. */
 export const MAX_UNTIL_EVENTS = 100_000;
 
-/** Plays until `holds`; `done` is told once, also when something else ends it. */
+/** Stops playback when `holds` returns true. `done` is called exactly once, even if playback is interrupted. */
 export interface Until {
   readonly holds: (record: AnyRecord, run: LiveRun) => boolean;
   readonly done: (reached: boolean) => void;
-  /** It gives up after so many events. */
+  /** Give up after this many events. */
   readonly most: number;
-  /** Executed so far. */
+  /** Events executed so far. */
   events: number;
 }
 
@@ -36,7 +36,7 @@ interface PumpParts {
   readonly sleep: (millis: number) => Promise<void>;
   readonly run: () => LiveRun | null;
   readonly now: () => number;
-  /** A bug: told, for whoever watches the worker. */
+  /** Reports an internal error. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -51,7 +51,7 @@ export class Pump {
     this.parts = parts;
   }
 
-  /** Plays on from the shown moment. In the queue. */
+  /** Starts playback from the displayed state. Call only from the queue. */
   play(speed: number, until: Until | null = null): void {
     this.endUntil(false);
     this.until = until;
@@ -61,7 +61,7 @@ export class Pump {
     if (!this.going) this.loop().catch(this.parts.failed);
   }
 
-  /** Stands still, and makes the tip the stored cut. In the queue. */
+  /** Pauses playback and persists the tip as the cut. Call only from the queue. */
   async pause(): Promise<void> {
     this.stop(false);
     const run = this.parts.run();
@@ -74,7 +74,7 @@ export class Pump {
     this.nudge();
   }
 
-  /** Something has changed that the pump may sleep over. */
+  /** Wakes the loop after a change that could make an event due earlier. */
   nudge(): void {
     this.wake();
   }
@@ -84,7 +84,7 @@ export class Pump {
     if (playhead.playing) {
       playhead.pause();
       const next = this.parts.run()?.timeline.nextAt() ?? null;
-      if (next !== null) playhead.set(Math.min(playhead.at(), next)); // it stands where the run has come to
+      if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playhead past an unexecuted event.
       this.told();
     }
     this.endUntil(reached);
@@ -111,7 +111,7 @@ export class Pump {
     this.going = false;
   }
 
-  // Returns for how long nothing is due.
+  // Runs one time slice and returns the ms until the next event is due.
   private async slice(): Promise<number> {
     const { queue, playhead, sender } = this.parts;
     const run = this.parts.run();
@@ -141,14 +141,14 @@ export class Pump {
     return behind || next === null ? 0 : Math.min(MAX_SLEEP_MILLIS, playhead.millisTo(next));
   }
 
-  // A short delay is made up for; what a longer one has cost is left out.
+  // Holds the playhead back so that the lag never exceeds `MAX_LAG_MS`.
   private fallBack(executed: Micros, horizon: Micros): void {
     const { playhead } = this.parts;
     const most = MOST_LATE_MILLIS * 1000 * playhead.speed;
     if (horizon - executed > most) playhead.set(executed + most);
   }
 
-  // Begins a commit now and then, and waits for one that takes too long.
+  // Starts a commit periodically, and waits for one that is taking too long.
   private async storeInTime({ recorder, timeline }: LiveRun): Promise<void> {
     const { now } = this.parts;
     if (recorder.busy) {

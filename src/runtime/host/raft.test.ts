@@ -1,4 +1,4 @@
-// A run of Raft is a run like any other: told in its own words, drawn, stored, saved, exported, and compared with Multi-Paxos.
+// Tests that Raft runs are described, drawn, stored, saved and exported correctly, and can be compared with Multi-Paxos.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../base/result.ts';
@@ -52,7 +52,7 @@ function played({ header, journal, events }: Course, see: (t: Timeline) => void 
 const RANDOM = Array.from({ length: 25 }, (_, i) => runSeed(i + 1, { ...SEARCH_DEFAULTS, protocol: 'raft' }));
 
 describe('random runs of Raft', () => {
-  it('are told and drawn in the words of Raft, by its rules', { tags: ['slow'] }, () => {
+  it('are described and drawn with Raft terms and rule tags', { tags: ['slow'] }, () => {
     const foreign = new Set<string>();
     const rules = new Set<string>();
     for (const run of RANDOM)
@@ -70,7 +70,7 @@ describe('random runs of Raft', () => {
     expect(rules.size).toBeGreaterThan(20);
   });
 
-  it('have rows, moments and traces that are read back as they were written', { tags: ['slow'] }, () => {
+  it('round-trip their disk rows, states and traces', { tags: ['slow'] }, () => {
     for (const run of RANDOM) {
       const t = played(run);
       expect(t.live.world.digest()).toBe(run.digest);
@@ -79,7 +79,7 @@ describe('random runs of Raft', () => {
       const both = [t.live.clone(), readMoment(writeMoment(t.live))];
       for (const moment of both) for (let i = 0; i < 100; i++) moment.step(run.journal);
       expect(both[1]!.world.digest()).toBe(both[0]!.world.digest());
-      // A run that begins with these disks, as after a lost journal.
+      // Start a run from these disks, as happens when the journal is lost.
       const next = played({ header: { config: run.header.config, disks }, journal: [], events: 300 });
       expect(next.violation).toBeNull();
       const { run: saved, digests } = tracedRun(next);
@@ -99,14 +99,14 @@ describe('random runs of Raft', () => {
   });
 });
 
-describe('the log of Raft in a frame', () => {
+describe('the Raft log in a frame', () => {
   const BEGIN = 'cluster 3 exact protocol=raft\ntimeout n1\nrun until applied 1 everywhere\ncommand x=1 to n1\nrun until stored 2 on n2';
   const cells = (more: string) => {
     const { log } = frameOf(played(courseFrom(`${BEGIN}\n${more}`)), VIEW);
     return [log.truth[1]!.state, log.rows[1]!.cells[1]!.state];
   };
 
-  it('tells written from synced from committed', () => {
+  it('distinguishes written, synced and committed entries', () => {
     expect(cells('')).toEqual(['empty', 'written']);
     expect(cells('run until sync n2')).toEqual(['empty', 'voted']);
     expect(cells('run until committed 2')).toEqual(['applied', 'voted']);
@@ -118,8 +118,8 @@ describe('the log of Raft in a frame', () => {
   });
 });
 
-describe('what belongs to the other protocol', () => {
-  it('is refused in a scenario', () => {
+describe('data from the other protocol', () => {
+  it('is rejected in a scenario', () => {
     expect(openScenario('cluster 3 protocol=raft break=own-value')).toMatchObject({ error: expect.stringContaining('a switch of raft') });
     expect(openScenario('cluster 3 break=any-log')).toMatchObject({ error: expect.stringContaining('a switch of multi-paxos') });
   });
@@ -127,21 +127,21 @@ describe('what belongs to the other protocol', () => {
   it.each([
     [{ type: 'promise', ballot: { round: 1, node: 1 }, commitIndex: 0 }, 'expected one that Raft writes'],
     [{ type: 'append', index: 900_000_000, term: 1, entry: { type: 'noop' } }, 'gap'],
-  ] as const)('is refused on a disk: %j', (record, why) => {
+  ] as const)('is rejected on a disk: %j', (record, why) => {
     const { run, digests } = tracedRun(played(courseFrom('cluster 1 protocol=raft')));
     const header = { ...run.header, disks: [[{ lsn: 2, record }]] };
     expect(readTrace(writeTrace({ ...run, header }, digests))).toMatchObject({ error: expect.stringContaining(why) });
   });
 });
 
-describe('one story on both protocols', () => {
+describe('replaying a script on the other protocol', () => {
   const compared = (course: Course, protocol: ProtocolName) =>
     value(finish(whatIf({ course, story: finish(tellStory(course)), change: { protocol }, from: 0, whens: new Map() })));
 
   it.each([
     ['multi-paxos', 'raft'],
     ['raft', 'multi-paxos'],
-  ] as const)('from %s to %s: the same command, crash and cut, at the same times', (here, there) => {
+  ] as const)('from %s to %s: applies the same command, crash and cut at the same times', (here, there) => {
     const text = `cluster 5 protocol=${here} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
     const course = courseFrom(text);
     const { retold, sides, verdict } = compared(course, there);
@@ -154,7 +154,7 @@ describe('one story on both protocols', () => {
     expect(verdict[0]).toMatchObject({ kind: 'protocols', found });
   });
 
-  it('drops the message that does the same job, and says where there is none', () => {
+  it('drops the equivalent message, and reports a skipped action if there is none', () => {
     const text =
       'cluster 3 exact\ntimeout n1\nrun 200ms\ncommand x=1\nrun until proposal 1\ndrop Accept n1 -> n2\nrun until sent Heartbeat\ndrop Heartbeat';
     const { retold, sides, verdict } = compared(courseFrom(text), 'raft');
@@ -164,7 +164,7 @@ describe('one story on both protocols', () => {
     expect(verdict).toContainEqual({ kind: 'skipped', acts: 1 });
   });
 
-  it('tells random stories of Raft on Multi-Paxos, where every check holds', { tags: ['slow'] }, () => {
+  it('replays random Raft runs on Multi-Paxos without violations', { tags: ['slow'] }, () => {
     for (const run of RANDOM.slice(0, 6)) {
       const { retold, sides } = compared(run, 'multi-paxos');
       expect([retold.ends, sides[1].timeline.violation]).toEqual([null, null]);

@@ -1,8 +1,8 @@
-// What stands between the simulated cluster and the store. The run goes on ahead of the store; nothing of it is shown, and no request is answered,
-// before one transaction has written the inputs, the rows that are durable at the tip, and the cut:
-//   forward() … forward() → a frame is made → commit → IndexedDB `oncomplete` → the frame leaves
-// What a killed browser had not stored was never seen, and comes again: a run follows from its inputs. When the store fails, the run goes on in
-// memory, whole.
+// Persists the simulated cluster. The simulation runs ahead of the store, but nothing is displayed and no request is answered until one
+// transaction has written the inputs, the rows durable at the tip, and the cut:
+// forward() -> build frame -> commit -> IndexedDB `oncomplete` -> send frame
+// State lost in a browser crash was therefore never seen, and is reproduced from the inputs. If the store fails, the full run continues in
+// memory.
 import { aboutOf } from '../../core/history/about.ts';
 import { asRunBranch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -20,20 +20,20 @@ const NOWHERE: Cut = { branch: -1, event: -1, at: 0 };
 export class Recorder {
   readonly store: Store;
   readonly id: string;
-  /** The store's name for this run. */
+  /** The store's session ID for this run. */
   session = '';
   private readonly say: (notice: Notice) => void;
   private readonly mirror = new Mirror();
   private cut = NOWHERE;
-  /** Inputs that no commit has had yet. */
+  /** Inputs not yet committed. */
   private inputs: Commit['journal'][number][] = [];
   private rowsChanged = false;
   private branchesChanged = false;
   private aboutChanged = false;
-  /** The commit under way. */
+  /** The commit in progress. */
   private writing: Promise<void> | null = null;
 
-  /** `id`: the run's, among those that are kept. */
+  /** `id` is the run's ID in the list of stored runs. */
   constructor(store: Store, say: (notice: Notice) => void, id = '') {
     this.store = store;
     this.id = id;
@@ -51,15 +51,13 @@ export class Recorder {
     return { kind: 'indexeddb', commits, rows };
   }
 
-  // What is stored ------------------------------------------------------------------------------------------------------
-
-  /** The run was found in the store, which equals its disks at the tip. */
+  /** Attaches to a stored run whose rows match the timeline's disks at the tip. */
   resume(t: Timeline, session: string): void {
     this.session = session;
     this.capture(t);
   }
 
-  /** A new run replaces what is stored. */
+  /** Replaces the store's contents with a new run. */
   async begin(t: Timeline): Promise<void> {
     if (this.readOnly) return this.capture(t);
     try {
@@ -69,9 +67,7 @@ export class Recorder {
     }
   }
 
-  // What changes --------------------------------------------------------------------------------------------------------
-
-  /** Sees every live event: whether it made records durable, and which disks it changed otherwise than by adding rows. */
+  /** Called for every live event. Tracks whether rows became durable and which disks changed other than by appending. */
   observe({ happening }: AnyRecord): void {
     if (happening.kind === 'sync') this.rowsChanged = true;
     if (happening.kind !== 'input') return;
@@ -88,50 +84,48 @@ export class Recorder {
       this.mirror.doubt(input.node);
   }
 
-  /** An input was put into the journal. */
+  /** Records an input that was added to the journal. */
   acted({ entry, branch, forked }: Act): void {
     this.inputs.push({ branch: branch.id, entry });
     if (forked) this.branchesDiffer();
   }
 
-  /** Names, forks, a branch gone, another one current. */
+  /** Call when a branch is renamed, forked, removed or made current. */
   branchesDiffer(): void {
     this.branchesChanged = true;
   }
 
-  /** Other words about the run. */
+  /** Call when the run's metadata or bookmarks change. */
   aboutDiffers(): void {
     this.aboutChanged = true;
   }
 
-  /** Branches that were gone are there again, with their journals. */
+  /** Records restored branches and their journals. */
   branchesBack({ journal, bookmarks }: Pruned): void {
     this.branchesChanged = true;
     this.aboutChanged ||= bookmarks.length > 0;
     for (const [branch, entries] of journal) for (const entry of entries) this.inputs.push({ branch, entry });
   }
 
-  // Commits -------------------------------------------------------------------------------------------------------------
-
-  /** Whether everything up to the tip may be shown. */
+  /** True if there are no uncommitted changes, so the tip may be displayed. */
   get isSafe(): boolean {
     return this.readOnly || !(this.rowsChanged || this.branchesChanged || this.aboutChanged || this.inputs.length > 0);
   }
 
-  /** Resolves when everything up to the present tip may be shown. One commit after the other. */
+  /** Resolves once all changes up to the tip are stored. Commits run one at a time. */
   async commit(t: Timeline): Promise<void> {
     while (this.writing !== null) await this.writing;
     if (!this.isSafe) await this.write(t);
   }
 
-  /** The same, and the tip is the cut: the run is found again exactly here. */
+  /** Like `commit`, but also moves the cut to the tip, so that the run reopens exactly there. */
   async keep(t: Timeline): Promise<void> {
     while (this.writing !== null) await this.writing;
     const { branch, event } = this.cut;
     if (!this.isSafe || (!this.readOnly && (branch !== t.current.id || event !== t.live.event))) await this.write(t);
   }
 
-  /** A commit is under way. */
+  /** True while a commit is in progress. */
   get busy(): boolean {
     return this.writing !== null;
   }
@@ -145,7 +139,7 @@ export class Recorder {
     return this.writing;
   }
 
-  /** Everything that the store lacks, up to the tip. It counts as stored. */
+  /** Collects all unstored changes up to the tip and marks them as stored. */
   private next(t: Timeline): Commit {
     const branch = t.current.id;
     const { event, at, world } = t.live;
@@ -175,10 +169,10 @@ export class Recorder {
     this.aboutChanged = false;
   }
 
-  // A connection that was lost is opened anew, once; whatever else fails, the run goes on in memory.
+  // Reopens a lost connection once. On any other failure, the run continues in memory.
   private async writeAgain(t: Timeline, thrown: unknown): Promise<void> {
     const { reason } = toFailure(thrown);
-    // Nothing more is shown or answered here: the page starts anew, from what the other tab has stored.
+    // Never resolve, so that nothing more is displayed or answered. The page restarts from the other tab's data.
     if (reason === 'taken') return new Promise(() => this.store.lost());
     if (reason !== 'closed' && reason !== 'aborted') return this.goOnInMemory(t, thrown);
     try {

@@ -1,12 +1,12 @@
-// How a node came back, asked of the host: by event, a page at a time, after a restart and after a power failure; refused where it did not.
+// Tests the `recovery` request after a restart and after a power failure.
 import { describe, expect, it } from 'vitest';
 import { Page, SCENARIO, SEEN_MILLIS } from './testing.ts';
 
 const act = (page: Page, kind: 'crash' | 'restart' | 'power-failure', node = 2): Promise<unknown> =>
   page.ask('input', { input: kind === 'power-failure' ? { kind } : { kind, node } });
 
-describe('the story of a recovery', () => {
-  it('is told for the event, whatever is shown, and in pages', async () => {
+describe('the recovery request', () => {
+  it('returns paginated steps for the given event, regardless of the displayed event', async () => {
     const page = await Page.open();
     await page.ask('open-scenario', { title: 'A cluster', scenario: `${SCENARIO}run until acknowledged 4\n` });
     await act(page, 'crash');
@@ -23,7 +23,7 @@ describe('the story of a recovery', () => {
     expect(part).toEqual({ ...whole, steps: whole.steps.slice(2, 5) });
   });
 
-  it('is told of every node after a power failure', async () => {
+  it('describes every node after a power failure', async () => {
     const page = await Page.open();
     await page.ask('open-scenario', { title: 'A cluster', scenario: `${SCENARIO}run until acknowledged 4\n` });
     await act(page, 'power-failure');
@@ -36,7 +36,7 @@ describe('the story of a recovery', () => {
     expect(described!.recovered).toEqual([1, 2, 3]);
   });
 
-  it('is refused where the node did not come back, and beyond the end', async () => {
+  it('is rejected if the node did not recover at that event or the event does not exist', async () => {
     const page = await Page.open();
     await page.ask('step', { unit: 'event', direction: 1 });
     await expect(page.ask('recovery', { node: 2, event: 0, from: 0, count: 10 })).rejects.toThrow(

@@ -1,9 +1,7 @@
-// The refusal of a request.
-
-/** Its message is a sentence for the person: why the request cannot be done. */
+/** An expected error that rejects a request. Its message is shown to the user. */
 export class Refused extends Error {
   override readonly name = 'Refused';
 }
 
-/** By its name: a frozen engine has a class of its own. */
+/** Checks by name, because each frozen engine has its own copy of the class. */
 export const isRefused = (error: unknown): error is Refused => error instanceof Error && error.name === 'Refused';

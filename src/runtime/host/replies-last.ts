@@ -3,7 +3,7 @@ import type { Engine, Host } from '../engines/engine.ts';
 import { QUIET } from './host.ts';
 import type { FromWorker, ToWorker } from './protocol.ts';
 
-/** A host that keeps each reply back until it has sent its latest frame. */
+/** Wraps a host so that each reply is held until the latest frame has been sent. */
 export function repliesLast(engine: Pick<Engine, 'makeHost'>, deps: Parameters<Engine['makeHost']>[0]): Host {
   const asked = new Set<number>();
   const held = new Map<number, FromWorker>();
@@ -12,7 +12,7 @@ export function repliesLast(engine: Pick<Engine, 'makeHost'>, deps: Parameters<E
     const { id } = message;
     if (asked.delete(id)) {
       held.set(id, message);
-      // This releases the frame. When it is answered, the held reply is sent instead.
+      // `painted` releases the frame. The held reply is sent in place of the reply to `painted`.
       queueMicrotask(() => host.receive({ type: 'painted', id }));
       return;
     }

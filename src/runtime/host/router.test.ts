@@ -1,4 +1,4 @@
-// A Synod whose engine works differently, with runs of the last frozen one: resumed from the store, opened from a file, gone on with, and left again.
+// Tests runs of the latest frozen engine in a release whose current engine behaves differently.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { FROZEN_VERSIONS } from '../engines/load.ts';
@@ -19,7 +19,7 @@ const load = async () => ({
   makeRouter: (await import('./router.ts')).makeRouter,
   rescued: (await import('../../features/runs/job/rescue-run.ts')).rescued,
 });
-// Where today’s engine is the frozen one still, a later Synod.
+// If the current engine is the same as the latest frozen one, simulate a future release.
 const isFrozen = FROZEN === ENGINE_VERSION;
 const later = await (isFrozen ? inLaterSynod(load) : load());
 const ENGINE = isFrozen ? ENGINE_VERSION + 1 : ENGINE_VERSION;
@@ -30,7 +30,7 @@ const openLater = (device = new Device(), start = {}): Promise<Page> =>
 it.each([
   ['today’s engine', SCENARIO],
   ['an earlier engine', trace],
-])('with %s, a reply comes after what its request changed, also to a page that does not paint', async (_, text) => {
+])('with %s, changes are sent before the reply, even if the page does not paint', async (_, text) => {
   const page = await openLater();
   page.paints = false;
   const before = page.run.id;
@@ -50,8 +50,8 @@ it.each([
   expect(page.frame.frame.event).toBe(2);
 });
 
-describe('a run of an earlier engine', () => {
-  it('that is stored is resumed as it was, goes on, and is found again', async () => {
+describe('a legacy engine run', () => {
+  it('resumes from storage unchanged, continues and resumes again', async () => {
     const page = await openLater();
     await page.ask('open-trace', { name: 'a.synod', text: trace });
     await page.ask('play', { speed: 1 });
@@ -72,7 +72,7 @@ describe('a run of an earlier engine', () => {
     expect(await (await openLater(page.device)).ask('digest')).toEqual(further);
   });
 
-  it('that is long opens at its latest kept moment', { tags: ['slow'] }, async () => {
+  it('reopens from its latest persisted keyframe', { tags: ['slow'] }, async () => {
     const page = await openLater();
     await page.ask('open-trace', { name: 'a.synod', text: trace });
     await page.ask('run-until', { condition: 'violation', speed: null });
@@ -82,12 +82,12 @@ describe('a run of an earlier engine', () => {
     const warned = vi.spyOn(console, 'warn');
     expect(page.device.latest.moments.moments.size).toBe(1);
     expect(await (await openLater(page.device)).ask('digest')).toEqual(digest);
-    // Executed from its beginning, it would keep that moment again.
+    // A replay from the start would persist the keyframe again.
     expect([written.mock.calls.length, warned.mock.calls]).toEqual([0, []]);
     vi.restoreAllMocks();
   });
 
-  it('that a file brings opens whole, and is saved as what it is; a new run is of today’s engine', async () => {
+  it('opens fully from a file and saves with its own engine version, while new runs use the current engine', async () => {
     const page = await openLater();
     expect(engineIn((await page.ask('save')).text)).toBe(ENGINE);
     const { session } = page.run;
@@ -100,7 +100,7 @@ describe('a run of an earlier engine', () => {
     const { text } = await page.ask('save');
     expect(engineIn(text)).toBe(FROZEN);
     expect(digestsIn(text).at(-1)).toBe(digestsIn(trace).at(-1));
-    // Far enough for moments of it to be kept, if it were a run of today’s engine.
+    // Play far enough that the current engine would persist a keyframe.
     await page.ask('play', { speed: 1000 });
     while (page.run.tipEvent < KEEP_EVERY) await page.pass(50);
     await page.ask('pause');
@@ -110,7 +110,7 @@ describe('a run of an earlier engine', () => {
     expect((await page.ask('digest')).disksMatchStore).toBe(true);
   });
 
-  it('that is kept beside others is saved and opened again by its own engine', async () => {
+  it('is saved and reopened by its own engine while another run is open', async () => {
     const page = await openLater();
     await page.ask('open-trace', { name: 'a.synod', text: trace });
     const [{ id, digest }, saved] = [{ id: page.run.id, digest: await page.ask('digest') }, (await page.ask('save')).text];
@@ -122,7 +122,7 @@ describe('a run of an earlier engine', () => {
     expect([page.run.title, await page.ask('digest')]).toEqual(['world leader-dies', digest]);
   });
 
-  it('that does not open any more is still written to a file of its own engine', async () => {
+  it('is rescued as a trace for its own engine', async () => {
     const page = await openLater();
     await page.ask('open-trace', { name: 'a.synod', text: trace });
     const digest = await page.ask('digest');
@@ -135,7 +135,7 @@ describe('a run of an earlier engine', () => {
     expect(await again.ask('digest')).toEqual(digest);
   });
 
-  it('is moved to today’s engine as a run of its own, and stays as it was', async () => {
+  it('migrates to the current engine as a new run, keeping the original', async () => {
     const page = await openLater();
     await page.ask('open-trace', { name: 'a.synod', text: trace });
     const { id } = page.run;
@@ -146,7 +146,7 @@ describe('a run of an earlier engine', () => {
     await expect(page.ask('move-run')).rejects.toThrow(/today’s engine already/);
   });
 
-  it('that cannot be opened changes nothing', async () => {
+  it('leaves the open run unchanged if it fails to open', async () => {
     const page = await openLater();
     const digest = await page.ask('digest');
     const half = trace.slice(0, trace.length / 2);
@@ -158,7 +158,7 @@ describe('a run of an earlier engine', () => {
     expect([event, disksMatchStore, page.run.title]).toEqual([digest.event + 1, true, 'A cluster']);
   });
 
-  it('says what its engine cannot do', async () => {
+  it('rejects requests that its engine does not support', async () => {
     const page = await openLater(new Device(), {
       fallback: { title: '', scenario: SCENARIO, trace: { name: 'a', text: trace, event: null } },
     });

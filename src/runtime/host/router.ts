@@ -1,5 +1,5 @@
-// Stands where a host stands, and gives each run to a host of the engine that it needs. One host at a time has the run and the store; when a run
-// of another engine is opened, a new host opens it beside the old one and takes the store over at the moment at which it replaces what is there.
+// Implements the host interface and routes each run to a host of the engine it needs. One host at a time owns the run and the store. To
+// open a run of another engine, a second host starts alongside the first and takes over once the run has opened.
 import type { Engine, Host, Work } from '../engines/engine.ts';
 import { conditionForEngine3 } from '../engines/earlier-text.ts';
 import { engineOf } from '../engines/engine-of.ts';
@@ -23,13 +23,13 @@ type Hosting = Pick<Engine, 'requests' | 'makeHost'>;
 
 const TODAY: Hosting = { requests: Object.keys(handlers), makeHost };
 
-/** Requests that put another run in the place of the one that is open. */
+/** Requests that replace the open run. */
 const OPENS: readonly Request['type'][] = ['open-scenario', 'open-config', 'open-trace', 'open-run'];
 
-/** Long work says how far it is after so many ms. */
+/** Interval between progress reports during long work. */
 const PART_MILLIS = 100;
 
-/** What a host begins with that is about to open something else. Nobody sees it. */
+/** Placeholder run for a host that is about to open another run. It is never displayed. */
 const BLANK = { title: 'Blank', scenario: 'title Blank\ncluster n1 n2 n3 clients=0\n' };
 
 export function makeRouter(deps: HostDeps): Host {
@@ -39,12 +39,12 @@ export function makeRouter(deps: HostDeps): Host {
 
 class Router {
   private readonly deps: HostDeps;
-  /** Who has the run. */
+  /** The host that owns the open run. */
   private current: Seat | null = null;
   private home = '';
-  /** While another host takes over: what the page has said meanwhile. */
+  /** Messages buffered while the router handles a request, such as a host switch. */
   private waiting: unknown[] | null = null;
-  /** How the page looks at runs, whichever is open: the next host is told. */
+  /** Latest view and speed requests, which are replayed to the next host. */
   private readonly looks = new Map<'view' | 'speed', Request>();
 
   constructor(deps: HostDeps) {
@@ -114,7 +114,7 @@ class Router {
     this.current.host.receive(message);
   }
 
-  /** The engine of a kept run, or of the one used last; null: there is none. */
+  /** Returns the engine version of a stored run, by default the most recently used. Null if there is none. */
   private async keptEngine(wanted: string | null): Promise<number | null> {
     const library = this.deps.openLibrary(this.home);
     const all = await library.all();
@@ -136,7 +136,7 @@ class Router {
     return { engine: engineFor(made ?? ENGINE_VERSION), request };
   }
 
-  // What cannot be opened changes nothing: the host that has the run keeps it.
+  // If opening fails, the current host keeps its run.
   private async change(message: Message, before: Seat, answer = (reply: Reply): void => this.deps.post(reply)): Promise<void> {
     const plan = await this.plan(message);
     const { engine: version } = plan;
@@ -148,7 +148,7 @@ class Router {
     await next.ask({ type: 'start', fallback: BLANK, powerFailure: false, fresh: true, home: this.home });
     for (const look of this.looks.values()) await next.ask(look);
     next.shelf.takesOver = async () => {
-      await before.ask({ type: 'runs' }); // the list of runs is told how far it has come
+      await before.ask({ type: 'runs' }); // Makes the old host update its entry in the run list.
       before.isHeard = false;
       next.isHeard = true;
       this.current = next;
@@ -168,7 +168,7 @@ class Router {
     answer(original.type === request.type ? opened : { ...opened, value: { note: null } });
   }
 
-  // Beside the run as it is, which stays among the kept ones.
+  // Migrates the open run to the current engine as a new run. The original stays stored.
   private async move({ id }: Message, before: Seat, version: number): Promise<void> {
     await before.ask({ type: 'pause' });
     const { name, text } = valueOf<Replies['save']>(await before.ask({ type: 'save' }));
@@ -201,7 +201,7 @@ async function frozen(version: number): Promise<Hosting> {
   return { requests: engine.requests, makeHost: (deps) => repliesLast(engine, deps) };
 }
 
-/** A host with a run of its own, which the page hears or not. */
+/** A host and its stored runs. Its messages are forwarded to the page only while it is active. */
 class Seat {
   readonly version: number;
   readonly host: Host;
@@ -209,7 +209,7 @@ class Seat {
   isHeard = false;
   private readonly hosting: Hosting;
   private readonly post: (message: FromWorker) => void;
-  /** What the router has asked by itself, under numbers that the page does not use. */
+  /** Callbacks for the router's own requests, keyed by negative IDs that the page never uses. */
   private readonly asked = new Map<number, (reply: Reply) => void>();
   private lastId = 0;
 
@@ -218,7 +218,7 @@ class Seat {
     this.version = version;
     this.hosting = hosting;
     this.post = deps.post;
-    // A frozen host speaks the protocol of its time, which is part of today’s.
+    // A frozen host uses an older protocol, which is a subset of the current one.
     this.host = hosting.makeHost({
       ...deps,
       openLibrary: (home) => shelf.libraryOf(deps.openLibrary(home)),
@@ -230,7 +230,7 @@ class Seat {
     return this.hosting.requests.includes(type);
   }
 
-  /** `answer` is told at once, before whatever the host says next. */
+  /** Sends a request to the host. `onReply` is called synchronously, before the host's next message. */
   ask(request: Request, answer: (reply: Reply) => void = () => undefined): Promise<Reply> {
     const id = --this.lastId;
     return new Promise((resolve) => {
@@ -249,7 +249,7 @@ class Seat {
       answer(message);
     } else if (this.isHeard || message.type === 'opening')
       this.post(message.type === 'run' ? { ...message, engine: this.version } : message);
-    // Nobody paints what is not heard, and a host waits for that.
+    // An inactive host's frames are never painted, so acknowledge them here.
     else if (message.type === 'frame') void this.ask({ type: 'painted' });
   }
 }

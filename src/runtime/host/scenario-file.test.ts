@@ -1,10 +1,9 @@
-// A scenario's file, brought to the page as a trace is: it becomes the open run, in either form; one that is wrong leaves the open run as it is.
 import { expect, test } from 'vitest';
 import { readScenario, writeScenarioJson } from '../../core/scenario/scenario-json.ts';
 import { WORLDS } from '../../core/scenario/worlds.ts';
 import { Page } from './testing.ts';
 
-test('a scenario’s file is opened, as text and as JSON, to the same moment as the ready world', async () => {
+test('opens a scenario file, as text or JSON, in the same state as the built-in scenario', async () => {
   const world = WORLDS.find((w) => w.id === 'leader-dies')!;
   const read = readScenario(world.text);
   const json = read.ok ? writeScenarioJson(read.value) : '';
@@ -18,7 +17,7 @@ test('a scenario’s file is opened, as text and as JSON, to the same moment as 
   }
 });
 
-test('a scenario’s file that is wrong is refused with its line or step, and the open run stays', async () => {
+test('rejects an invalid scenario file with its line or step, and keeps the open run', async () => {
   const page = await Page.open();
   const before = await page.ask('digest');
   for (const [text, why] of [

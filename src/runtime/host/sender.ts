@@ -1,5 +1,5 @@
-// What the page is told without asking: frames, the run as a whole, notices. While the run plays, the next frame is made when the page has painted
-// the last, so that a slow page gets fewer frames and never old ones. A message leaves when everything that it tells of is stored.
+// Pushes frames, run updates and notices to the page. During playback, the next frame is built only after the page has painted the last, so
+// a slow page gets fewer frames and never stale ones. A message is sent only after the state it describes is stored.
 import type { Micros } from '../../base/units.ts';
 import { figuresOf } from '../../core/metrics/figures.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
@@ -11,7 +11,7 @@ import type { Playhead } from './playhead.ts';
 import type { FromWorker, Notice, OpeningProgress, RunFrame } from './protocol.ts';
 import { inWords } from './words.ts';
 
-/** While it plays, the run as a whole is told at most every so often. */
+/** Minimum interval between run updates during playback. */
 const RUN_EVERY_MILLIS = 200;
 const BEGINNING = 'Nothing has happened yet.';
 
@@ -22,16 +22,16 @@ interface SenderDeps {
 }
 
 export class Sender {
-  /** Which slots the log grid shows. */
+  /** The slots shown in the log grid. */
   view: LogView = { firstSlot: null, slots: 16 };
   private readonly deps: SenderDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
   private frameDue = false;
   private unpainted = false;
-  /** Messages wait for the store. */
+  /** Set while messages are waiting for a commit. */
   private waiting: Promise<void> | null = null;
-  /** The last frame that left says that the run plays. */
+  /** The `playing` value of the last frame sent. */
   private sentPlaying = false;
   private runDue = false;
   private runSentAt = Number.NEGATIVE_INFINITY;
@@ -42,7 +42,6 @@ export class Sender {
     this.playhead = playhead;
   }
 
-  /** The run to tell of. */
   show(run: LiveRun): void {
     this.run = run;
   }
@@ -51,7 +50,7 @@ export class Sender {
     this.deps.post({ type: 'notice', notice });
   }
 
-  /** How far a file is executed that is being opened. Said now and then. */
+  /** Reports replay progress for a run that is being opened. Throttled. */
   opening(progress: OpeningProgress): void {
     const tick = this.deps.now();
     if (tick - this.openingSentAt < RUN_EVERY_MILLIS) return;
@@ -63,7 +62,7 @@ export class Sender {
     this.deps.post({ type: 'opening', progress: null });
   }
 
-  /** The shown moment, the playhead's course, or what is looked at has changed; `whole`: the run as a whole as well. */
+  /** Schedules a new frame and, if the argument is true, a run update. */
   changed(whole: boolean): void {
     this.frameDue = true;
     this.runDue ||= whole;
@@ -74,7 +73,10 @@ export class Sender {
     this.flush(false);
   }
 
-  /** Resolves when the page has been sent the present state, whether it paints or not. Frames of a run that keeps playing are not hurried. */
+  /**
+   * Resolves once the current state has been sent, even if the page is not painting. Does not force extra frames during continuous
+   * playback.
+   */
   async catchUp(): Promise<void> {
     const keepsPlaying = (): boolean => this.sentPlaying && this.playhead.playing;
     while (this.waiting !== null && !keepsPlaying()) await this.waiting;
@@ -83,7 +85,7 @@ export class Sender {
     if (!keepsPlaying()) await this.waiting;
   }
 
-  /** Sends what is due and may be sent. `now`: the run as a whole at once, too. */
+  /** Sends the pending messages that are ready. `now` bypasses the throttle on run updates. */
   flush(now: boolean): void {
     const { run } = this;
     if (now) this.runSentAt = Number.NEGATIVE_INFINITY;
@@ -106,7 +108,7 @@ export class Sender {
       });
   }
 
-  // Made now, from the tip as it is now; the playhead’s place is told when it leaves.
+  // Captures the current state. The playhead position is read later, when each message is sent.
   private due(run: LiveRun): (() => FromWorker)[] {
     const messages: (() => FromWorker)[] = [];
     const tick = this.deps.now();
@@ -130,7 +132,7 @@ export class Sender {
   }
 }
 
-/** The shown moment as a frame. */
+/** Builds a frame of the timeline's displayed state. */
 export function frameOf(t: Timeline, view: LogView): Frame {
   const { shown } = t;
   const { world, record, violation } = shown;

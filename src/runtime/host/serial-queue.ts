@@ -1,10 +1,10 @@
-// One thing at a time: what changes the run, or must see it between two changes, is done in this order. And work in slices, so that messages
-// are heard in between: a request may wait, a `painted` never does.
+// Serializes tasks that change the run or need a consistent view of it. Also splits long work into time slices so that messages are still
+// received: a request may wait in the queue, but `painted` never does.
 import type { HostDeps } from './host.ts';
 
-/** Real time that the thread is kept at most before messages are heard again. */
+/** Maximum time to block the thread before yielding to the event loop. */
 const SLICE_MILLIS = 6;
-/** Events between two looks at the clock: in a browser a look takes as long as a good part of an event. */
+/** Events executed between clock reads. In a browser, a read costs a significant fraction of an event. */
 export const LOOK_EVERY = 16;
 
 export class SerialQueue {
@@ -15,17 +15,17 @@ export class SerialQueue {
     this.deps = deps;
   }
 
-  /** Does `task` when everything asked for before it is done. Not to be called from within a task. */
+  /** Runs `task` after all earlier tasks. Do not call from within a task. */
   run<T>(task: () => Promise<T> | T): Promise<T> {
     const done = this.last.then(task);
     this.last = done.then(
       () => undefined,
-      () => undefined, // whoever asked for it is told
+      () => undefined, // The caller receives the error through `done`.
     );
     return done;
   }
 
-  /** A clock for one slice: `over()` when it is time to let messages in, `pause()` lets them in. */
+  /** Starts a time slice. `over()` is true once it has expired; `pause()` yields to the event loop and starts the next. */
   slice(): { over(): boolean; pause(): Promise<void> } {
     const { deps } = this;
     let since = deps.now();
@@ -38,7 +38,7 @@ export class SerialQueue {
     };
   }
 
-  /** Drives work in pieces to its end, letting messages in between. `seen`: each piece's yield. */
+  /** Runs a generator to completion in time slices, passing each yielded value to `onYield`. */
   async drive<Y, T>(work: Generator<Y, T>, seen: (piece: Y) => void = () => undefined): Promise<T> {
     const slice = this.slice();
     for (;;) {

@@ -1,4 +1,4 @@
-// Joins the host to the worker's thread, the clock and the stores. Wiring only.
+// Connects the engine host to the worker's messages, clock and stores.
 import type { Library } from '../storage/library.ts';
 import type { FromWorker } from './protocol.ts';
 import { makeRouter } from './router.ts';
@@ -17,7 +17,7 @@ export function serve(openLibrary: (home: string) => Library): void {
     sleep,
     failed: (error) => {
       setTimeout(() => {
-        throw error; // reaches the page's `onerror`, which starts a new worker from the stored run
+        throw error; // Rethrow so that the page's `onerror` starts a new worker from the stored run.
       });
     },
   });

@@ -1,4 +1,4 @@
-// Simulates the next release, in which the current engine is an earlier one too.
+// Simulates the next release, in which the current engine is also a legacy engine.
 import { expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import type { Engine } from '../engines/engine.ts';
@@ -9,14 +9,14 @@ import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { inLaterSynod } from './later-testing.ts';
 import { traces } from '../traces/today.ts';
 
-it('the fallback tries the newest earlier engine first', async () => {
+it('the fallback tries the newest legacy engine first', async () => {
   const engines: Record<number, Pick<Engine, 'traces'>> = { 3: await loadEngine(3), [ENGINE_VERSION]: { traces } };
   vi.doMock('../engines/load.ts', () => ({
     FROZEN_VERSIONS: [3, ENGINE_VERSION],
     loadEngine: async (version: number) => engines[version],
   }));
   const later = await inLaterSynod(() => import('../engines/choose-engine.ts')).finally(() => vi.doUnmock('../engines/load.ts'));
-  // The later engine draws other election timeouts.
+  // The future engine draws different election timeouts.
   const election = 'cluster 5 exact seed=1\nrun until leader';
   const needsEarlier = `${election}\nexpect leader ${makeWorld(election).read().leader}`;
   expect((await later.chooseEngine([withEngine(needsEarlier, 3)])).ok).toBe(true);

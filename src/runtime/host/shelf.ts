@@ -1,11 +1,11 @@
-// The kept runs as one host sees them. A host that is to open a run beside another host begins with a blank one, which is kept nowhere; when it puts
-// a run in the place of that, it takes over what the page shows.
+// One host's view of the stored runs. A host that opens a run alongside another host starts with an unstored blank run, and takes over the
+// page when it replaces that run.
 import { openNothing } from '../storage/in-memory.ts';
 import type { Library } from '../storage/library.ts';
 import type { Opened, Store } from '../storage/store.ts';
 
 export class Shelf {
-  /** Told when a run comes in the place of the blank one, before it is shown. */
+  /** Called when a run replaces the blank one, before it is displayed. */
   takesOver: () => Promise<void> = () => Promise.resolve();
   private readonly engine: number;
   private startsBlank: boolean;
@@ -34,7 +34,7 @@ export class Shelf {
     });
   }
 
-  /** Lets go of every store that is open. */
+  /** Closes all open stores. */
   async close(): Promise<void> {
     for (const store of this.open) await store.close();
   }
@@ -52,7 +52,7 @@ export class Shelf {
   }
 }
 
-/** The same thing, of which some parts are others. */
+/** Returns a proxy of `target` with some members overridden. */
 function differing<T extends object>(thing: T, others: Partial<T>): T {
   return new Proxy(thing, {
     get: (_, key) => {

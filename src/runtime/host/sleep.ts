@@ -1,4 +1,4 @@
-// Waiting in a worker's thread. A timer of 0 ms waits for 4 where it is asked for often; a message to oneself comes after those that wait already.
+// A MessageChannel avoids the 4 ms minimum delay of nested timers, and its message is handled after those already queued.
 const channel = new MessageChannel();
 const waiting: (() => void)[] = [];
 channel.port1.onmessage = () => waiting.shift()?.();
@@ -10,5 +10,5 @@ const soon = (): Promise<void> =>
   });
 const later = (millis: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, millis));
 
-/** Resolves after so many ms of real time; 0: as soon as messages that wait have been heard. */
+/** Resolves after `millis` of real time. With 0, resolves once pending messages have been handled. */
 export const sleep = (millis: number): Promise<void> => (millis <= 0 ? soon() : later(millis));

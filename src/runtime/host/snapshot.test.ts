@@ -1,4 +1,4 @@
-// Moments as texts: what comes back goes on as the original does; and a change of how moments look cannot be forgotten.
+// Tests that a serialized state continues like the original, and detects format changes.
 import { describe, expect, it } from 'vitest';
 import { shapesIn } from '../../base/graph-text.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
@@ -17,10 +17,10 @@ function lived(text: string): Timeline {
   return t;
 }
 
-describe('a moment as text', () => {
+describe('a serialized state', () => {
   const shapes = new Set<string>();
 
-  it('goes on as the original does, in every ready world', () => {
+  it('continues like the original in every built-in scenario', () => {
     for (const { id, text } of WORLDS) {
       const { live, current } = lived(text);
       const written = writeMoment(live);
@@ -33,8 +33,9 @@ describe('a moment as text', () => {
     }
   });
 
-  // A field that comes, goes, or is another in memory: older texts would be misread. Raise SNAPSHOT_VERSION, and rewrite the snapshot with `-u`.
-  it('looks as this version says', () => {
+  // Adding, removing or changing a field would make older snapshots be misread. Increment `SNAPSHOT_VERSION` and update the test snapshot
+  // with `-u`.
+  it('has the shape recorded for this version', () => {
     expect({ version: SNAPSHOT_VERSION, shapes: [...shapes].sort() }).toMatchSnapshot();
   });
 });

@@ -1,5 +1,4 @@
-// The request for a stretch of the run, and for one message of it: answered from the run as it is, bounded, ended by a newer one, and nothing of
-// the run changes by it.
+// Tests the `space-time` and `past-flight` requests.
 import { describe, expect, it } from 'vitest';
 import { Page, SEEN_MILLIS } from './testing.ts';
 
@@ -12,8 +11,8 @@ async function played(): Promise<Page> {
   return page;
 }
 
-describe('a stretch of the run', () => {
-  it('is the same each time, and changes nothing', async () => {
+describe('a space-time request', () => {
+  it('is repeatable and does not change the run', async () => {
     const page = await played();
     const before = await page.ask('digest');
     const want = { from: 100_000, to: 400_000, about: 200_000, heartbeats: false };
@@ -25,7 +24,7 @@ describe('a stretch of the run', () => {
     expect(await page.ask('digest')).toEqual(before);
   });
 
-  it('is ended by a newer one', async () => {
+  it('is canceled by a newer request', async () => {
     const page = await played();
     const want = { from: 0, to: 500_000, about: 200_000, heartbeats: true };
     const [old, latest] = await Promise.all([page.ask('space-time', want), page.ask('space-time', want)]);
@@ -33,7 +32,7 @@ describe('a stretch of the run', () => {
     expect(latest!.flights.length).toBeGreaterThan(0);
   });
 
-  it('tells a message in full, and where it ended', async () => {
+  it("returns a message's details and where it ended", async () => {
     const page = await played();
     const stretch = await page.ask('space-time', { from: 100_000, to: 400_000, about: 200_000, heartbeats: false });
     const f = stretch!.flights.find((x) => x.type === 'Accept' && x.end === 'arrived' && x.sentAt >= 100_000)!;

@@ -1,5 +1,5 @@
-// A stretch of the current branch for the space–time diagram, by executing it again on copies: the run may go on meanwhile. How many events that
-// takes is bounded; what was left out for it, the stretch says.
+// Collects a time range of the current branch for the space-time diagram. Replays on copies, so the run can continue. The number of events
+// is bounded, and the result reports any truncation.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
@@ -10,18 +10,17 @@ import type { SpaceTime } from '../../core/view/space-time/model.ts';
 export interface WantedStretch {
   readonly from: Micros;
   readonly to: Micros;
-  /** Where not all can be had, what is nearest to this moment is. */
+  /** If the range has too many events, keep those nearest to this time. */
   readonly about: Micros;
   readonly heartbeats: boolean;
 }
 
-/** Events looked at for one stretch, and of these before the moment asked about. */
+/** Maximum events replayed for one range. At most `MAX_EVENTS_BEFORE` of them precede `about`. */
 export const MAX_EVENTS = 8000;
 const MAX_BEFORE = 5000;
-/** Events between two yields. */
 const PIECE = 200;
 
-/** Takes what it needs of the timeline; the generator that it gives needs it no longer. */
+/** Copies the required state from the timeline, so the returned generator is independent of it. */
 export function beginSpaceTime(t: Timeline, wanted: WantedStretch): Generator<void, SpaceTime> {
   const { current } = t;
   const about = Math.max(wanted.from, Math.min(wanted.about, wanted.to));
@@ -49,7 +48,7 @@ function* collect(
   }
   const next = moment.nextAt(journal);
   const later = moment.event < tip && next !== null && next <= to;
-  // At the tip nobody knows yet what comes next.
+  // Nothing is known beyond the tip, so end the range there.
   const end = moment.event >= tip || later ? moment.at : to;
   return collector.finish(moment, end, about, { earlier, later });
 }

@@ -21,7 +21,7 @@ const write = (page: Page, about: object): Promise<unknown> =>
   page.ask('about', { title: page.run.title, author: '', notes: '', ...about });
 const backUp = async (): Promise<unknown[]> => JSON.parse(JSON.stringify((await exportRuns(openLibrary('/'))).records)) as unknown[];
 
-/** The IDs of the runs that remain after ten more worlds were opened. */
+/** Returns the IDs of the runs that remain after ten more scenarios are opened. */
 async function watchWorlds(): Promise<readonly string[]> {
   const page = await openTab();
   for (let i = 0; i < 10; i++) await page.ask('open-scenario', WORLD);
@@ -36,7 +36,7 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals());
 
 describe('eviction', () => {
-  it('deletes only unchanged built-in worlds, whatever the list of runs says', async () => {
+  it('deletes only unchanged built-in scenarios, regardless of the run list entry', async () => {
     const changes: Record<string, (page: Page) => Promise<unknown>> = {
       watched: (page) => page.ask('step', { unit: 'commit', direction: 1 }),
       'scripted world': (page) => page.ask('open-scenario', { title: WORLDS[0]!.title, scenario: WORLDS[0]!.text }),
@@ -65,7 +65,7 @@ describe('eviction', () => {
     expect((await openLibrary('/').all()).map((run) => run.title)).toContain('KEEP for exam');
   });
 
-  it('spares a run that another tab has open, and so does deletion', async () => {
+  it('neither evicts nor deletes a run that is open in another tab', async () => {
     vi.unstubAllGlobals();
     const { id } = (await openTab()).run;
     expect(await watchWorlds()).toContain(id);

@@ -1,4 +1,4 @@
-// What is stored is what happened: the barrier, resuming after a kill at any moment, power failure, a store that fails, another tab.
+// Tests persistence: the commit barrier, resuming after a kill, power failure, store failures and multiple tabs.
 import { describe, expect, it } from 'vitest';
 import { makeStream, below } from '../../base/prng.ts';
 import { seedRanges } from '../../base/tier-testing.ts';
@@ -14,10 +14,10 @@ run 1ms
 `;
 const loaded = { fallback: { title: 'Loaded', scenario: LOADED } };
 
-/** A database that makes the next commit and does not say so. */
+/** Wraps a database so that commits are applied but never acknowledged. */
 const silent = (d: Durable): Durable => ({ ...d, commit: (c, p) => d.commit(c, p).then(() => new Promise(() => undefined)) });
 
-/** A database that takes `commits` commits and never answers the next one. */
+/** Wraps a database so that it hangs after `commits` commits. */
 const hangsAfter =
   (commits: number) =>
   (d: Durable): Durable => {
@@ -27,8 +27,8 @@ const hangsAfter =
 
 const acknowledged = (page: Page): number => page.frame.frame.counters.acknowledged;
 
-describe('the barrier', () => {
-  it('nothing that needed a sync has left before its rows are stored', { tags: ['slow'] }, async () => {
+describe('the commit barrier', () => {
+  it('never shows synced rows before they are stored', { tags: ['slow'] }, async () => {
     const device = new Device();
     let stored = 0;
     device.wrap = (d) => ({
@@ -48,7 +48,7 @@ describe('the barrier', () => {
     expect((await page.ask('digest')).disksMatchStore).toBe(true);
   });
 
-  it('several sync instants that are due at once share one transaction', async () => {
+  it('batches syncs that are due together into one transaction', async () => {
     const page = await Page.open(new Device(), loaded);
     await page.ask('play', { speed: 1000 });
     await page.pass(20);
@@ -60,7 +60,7 @@ describe('the barrier', () => {
     expect((await page.ask('digest')).disksMatchStore).toBe(true);
   });
 
-  it('while a commit is under way the syncs have not taken effect, and the page is still answered', async () => {
+  it('holds back frames during a commit but still answers the page', async () => {
     const device = new Device();
     device.wrap = hangsAfter(3);
     const page = await Page.open(device, loaded);
@@ -74,7 +74,7 @@ describe('the barrier', () => {
 });
 
 describe('resuming', () => {
-  it('goes on exactly where it stood, with the same digest', async () => {
+  it('resumes at the same event with the same digest', async () => {
     const page = await Page.open(new Device(), loaded);
     await page.ask('play', { speed: 1 });
     await page.pass(700);
@@ -89,55 +89,51 @@ describe('resuming', () => {
   });
 
   for (const { seeds, label, tags } of seedRanges({ quick: 1, slow: 2, soak: 12 }))
-    it(
-      `after a kill at any commit, twice in a row, everything acknowledged is there and every disk equals its rows: ${label}`,
-      { tags },
-      async () => {
-        for (const seed of seeds) {
-          const random = makeStream(seed, 'kills');
-          const device = new Device();
-          device.wrap = hangsAfter(5 + below(random, 120));
-          const page = await Page.open(device, loaded);
-          void page.ask('play', { speed: 1 + below(random, 4) * 20 });
-          const act = below(random, 3);
-          await page.pass(100 + below(random, 400));
-          if (act > 0) void page.ask('input', { input: { kind: 'crash', node: 1 + below(random, 5) } });
-          if (act > 1) void page.ask('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
-          await page.pass(1500);
-          const seen = acknowledged(page);
-          const { tipEvent } = page.run;
-          page.kill();
+    it(`keeps all acknowledged commands and matching disks after two kills at random commits: ${label}`, { tags }, async () => {
+      for (const seed of seeds) {
+        const random = makeStream(seed, 'kills');
+        const device = new Device();
+        device.wrap = hangsAfter(5 + below(random, 120));
+        const page = await Page.open(device, loaded);
+        void page.ask('play', { speed: 1 + below(random, 4) * 20 });
+        const act = below(random, 3);
+        await page.pass(100 + below(random, 400));
+        if (act > 0) void page.ask('input', { input: { kind: 'crash', node: 1 + below(random, 5) } });
+        if (act > 1) void page.ask('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
+        await page.pass(1500);
+        const seen = acknowledged(page);
+        const { tipEvent } = page.run;
+        page.kill();
 
-          device.wrap = hangsAfter(below(random, 4));
-          const second = await Page.open(device, loaded);
-          expect(acknowledged(second)).toBeGreaterThanOrEqual(0);
-          void second.ask('play', { speed: 5 });
-          await second.pass(300);
-          second.kill();
+        device.wrap = hangsAfter(below(random, 4));
+        const second = await Page.open(device, loaded);
+        expect(acknowledged(second)).toBeGreaterThanOrEqual(0);
+        void second.ask('play', { speed: 5 });
+        await second.pass(300);
+        second.kill();
 
-          device.wrap = (d) => d;
-          const third = await Page.open(device, loaded);
-          expect((await third.ask('digest')).disksMatchStore).toBe(true);
-          expect(third.notices).toEqual([]);
-          // The run is deterministic, so playing on repeats every event and acknowledgement from before the kill.
-          await third.ask('play', { speed: 50 });
-          for (let i = 0; i < 100 && (third.run.tipEvent < tipEvent || acknowledged(third) < seen); i++) await third.pass(50);
-          await third.ask('pause');
-          expect(third.run.tipEvent).toBeGreaterThanOrEqual(tipEvent);
-          expect(acknowledged(third)).toBeGreaterThanOrEqual(seen);
-          expect((await third.ask('digest')).disksMatchStore).toBe(true);
-        }
-      },
-    );
+        device.wrap = (d) => d;
+        const third = await Page.open(device, loaded);
+        expect((await third.ask('digest')).disksMatchStore).toBe(true);
+        expect(third.notices).toEqual([]);
+        // The run is deterministic, so playing on repeats every event and acknowledgement from before the kill.
+        await third.ask('play', { speed: 50 });
+        for (let i = 0; i < 100 && (third.run.tipEvent < tipEvent || acknowledged(third) < seen); i++) await third.pass(50);
+        await third.ask('pause');
+        expect(third.run.tipEvent).toBeGreaterThanOrEqual(tipEvent);
+        expect(acknowledged(third)).toBeGreaterThanOrEqual(seen);
+        expect((await third.ask('digest')).disksMatchStore).toBe(true);
+      }
+    });
 
-  it('an input that was safe and had not taken effect takes effect', async () => {
+  it('applies an input that was stored but not yet executed', async () => {
     const device = new Device();
     let stalled = false;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (stalled ? silent(d).commit(c, p) : d.commit(c, p)) });
     const page = await Page.open(device, loaded);
     await page.ask('step', { unit: 'commit', direction: 1 });
     const { event } = await page.ask('digest');
-    // The engine dies after the commit, before it has gone on: the commit is made and never told.
+    // Simulate a kill after the commit is applied but before it is acknowledged.
     stalled = true;
     void page.ask('input', { input: { kind: 'crash', node: 2 } });
     await page.pass(SEEN_MILLIS);
@@ -148,7 +144,7 @@ describe('resuming', () => {
     expect(found[0]!.text).toMatch(/^n2 crashes/);
   });
 
-  it('goes on to what the page showed when it was left, beyond what was stored', async () => {
+  it('advances past the stored cut to the last displayed position', async () => {
     const device = new Device();
     device.wrap = hangsAfter(8);
     const page = await Page.open(device, loaded);
@@ -166,7 +162,7 @@ describe('resuming', () => {
     expect((await again.ask('digest')).disksMatchStore).toBe(true);
   });
 
-  it('brings back every branch, and the one that was current', async () => {
+  it('restores all branches and the current branch', async () => {
     const page = await Page.open(new Device(), loaded);
     await page.ask('play', { speed: 1 });
     await page.pass(600);
@@ -186,7 +182,7 @@ describe('resuming', () => {
 });
 
 describe('power failure', () => {
-  it('every node comes back from its stored rows alone; what was acknowledged is there; undo brings back the run before', async () => {
+  it('recovers every node from stored rows, keeps acknowledged commands and can be undone', async () => {
     const page = await Page.open(new Device(), loaded);
     await page.ask('play', { speed: 1 });
     await page.pass(900);
@@ -212,7 +208,7 @@ describe('power failure', () => {
 });
 
 describe('a store that fails', () => {
-  it.each(['quota', 'unavailable', 'unknown'] as const)('%s: it is said, and the run goes on in memory, whole', async (reason) => {
+  it.each(['quota', 'unavailable', 'unknown'] as const)('%s: shows a notice and continues the full run in memory', async (reason) => {
     const device = new Device();
     let left = 20;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- > 0 ? d.commit(c, p) : Promise.reject(failure(reason))) });
@@ -233,7 +229,7 @@ describe('a store that fails', () => {
     expect((await page.ask('digest')).digest).toBe((await plain.ask('digest')).digest);
   });
 
-  it('a connection that was lost is opened again, and nothing needs to be said', async () => {
+  it('reopens a lost connection without a notice', async () => {
     const device = new Device();
     let left = 20;
     device.wrap = (d) => ({ ...d, commit: (c, p) => (left-- === 0 ? Promise.reject(failure('closed')) : d.commit(c, p)) });
@@ -251,7 +247,7 @@ describe('a store that fails', () => {
 });
 
 describe('stopping', () => {
-  it('a violation stops the run at its event; it is there again after a reload; before it one can go another way', async () => {
+  it('stops at a violation, restores it after a reload and allows a fork before it', async () => {
     const device = new Device();
     const page = await Page.open(device);
     await page.ask('open-config', { title: 'Broken', config: config({ switches: ['vote-before-sync'], syncMicros: 50_000, clients: 4 }) });
@@ -279,7 +275,7 @@ describe('stopping', () => {
     expect(again.run.branches).toHaveLength(2);
   });
 
-  it('in spite of a violation it goes on, and is there again beyond it; its trace opens beyond it as well', async () => {
+  it('can continue past a violation, and restores that state from storage or a trace', async () => {
     const device = new Device();
     const page = await Page.open(device);
     await page.ask('open-config', { title: 'Broken', config: config({ switches: ['reply-early'] }) });
@@ -306,7 +302,7 @@ describe('stopping', () => {
 });
 
 describe('another tab', () => {
-  it('can look at everything and change nothing; a run of its own is another matter', async () => {
+  it('is read-only, but can open a run of its own', async () => {
     const page = await Page.open(new Device(), loaded);
     await page.ask('play', { speed: 1 });
     await page.pass(500);
@@ -330,7 +326,7 @@ describe('another tab', () => {
 });
 
 describe('disks', () => {
-  it('crashes, torn tails, lost and damaged disks and forks are stored as they are', { tags: ['slow'] }, async () => {
+  it('stores crashes, torn tails, lost and damaged disks, and forks exactly', { tags: ['slow'] }, async () => {
     const random = makeStream(4, 'faults');
     const page = await Page.open(new Device(), loaded);
     await page.ask('input', { input: { kind: 'set', field: 'syncMicros', value: 30_000 } });

@@ -1,5 +1,5 @@
-// For tests of the host: a page that speaks the protocol, with a clock that only tests move, over stores that outlive it, so that it can be
-// killed at any moment and started again.
+// Test harness for the host: a fake page with a manual clock, and stores that outlive it so that it can be killed and restarted at any
+// point.
 import { DEFAULT_CONFIG, type Config } from '../../core/sim/config.ts';
 import type { Durable } from '../storage/durable.ts';
 import { Library, makeMemoryList } from '../storage/library.ts';
@@ -15,14 +15,14 @@ import type { FromWorker, Replies, Request } from './protocol.ts';
 type Kind = Request['type'];
 type Body<K extends Kind> = Omit<Extract<Request, { type: K }>, 'type'>;
 
-/** How long the page takes to paint. */
+/** Simulated time to paint one frame. */
 const FRAME_MILLIS = 16;
-/** Long enough for what was changed to be on the screen. */
+/** Time to wait for a change to be painted. */
 export const SEEN_MILLIS = 2 * FRAME_MILLIS + 1;
 
-/** What stays when the engine is killed. */
+/** In-memory browser storage that survives killing the engine. */
 export class Device {
-  /** Every store of it but the first is a device of its own. */
+  /** Storage for each run after the first, by run ID. */
   readonly others = new Map<string, Device>();
   readonly library = new Library({
     list: makeMemoryList(),
@@ -43,11 +43,11 @@ export class Device {
   readonly files = makeMemoryFiles();
   readonly marker = makeMemoryMarker();
   readonly moments = makeMemoryMoments();
-  /** Stands before the database: counts, fails, hangs. */
+  /** Wraps the database to count, fail or hang operations. */
   wrap: (durable: Durable) => Durable = (d) => d;
   mine = true;
 
-  /** The store made last. */
+  /** The most recently created store. */
   get latest(): Device {
     return [...this.others.values()].at(-1) ?? this;
   }
@@ -63,7 +63,7 @@ export class Device {
 
   platform(): Platform {
     return {
-      // Memory that says that it is a database, so that everything is done as with one.
+      // The in-memory store reports `indexeddb` so that the same code paths run.
       durable: () => Promise.resolve(this.wrap({ ...bound(makeMemoryDurable(this.tables)), kind: 'indexeddb' })),
       files: () => Promise.resolve(this.files),
       marker: this.marker,
@@ -101,12 +101,12 @@ export class Page {
   private clock = 0;
   private nextId = 1;
   private dead = false;
-  /** Answers every frame, as a page that is seen does. */
+  /** Whether to acknowledge every frame, like a visible page. */
   paints = true;
-  /** Real ms that go by with every look at the clock: a slow machine. */
+  /** Milliseconds added on every clock read, to simulate a slow machine. */
   slow = 0;
 
-  /** `make`: what stands at the engine’s end. */
+  /** `make` creates the host or router under test. */
   constructor(device = new Device(), make: (deps: HostDeps) => ReturnType<typeof makeHost> = makeHost) {
     this.device = device;
     this.host = make({
@@ -120,7 +120,7 @@ export class Page {
     });
   }
 
-  /** A page whose engine has begun or resumed. */
+  /** Creates a page and starts or resumes its run. */
   static async open(device = new Device(), start: Partial<Body<'start'>> = {}, make = makeHost): Promise<Page> {
     const page = new Page(device, make);
     await page.ask('start', { fallback: { title: 'A cluster', scenario: SCENARIO }, powerFailure: false, ...start });
@@ -134,12 +134,12 @@ export class Page {
     return reply;
   }
 
-  /** What the host is told, whatever it is. */
+  /** Sends a raw message to the host. */
   send(message: unknown): void {
     this.host.receive(message);
   }
 
-  /** Lets so many ms of real time go by. */
+  /** Advances the fake clock, firing timers in order. */
   async pass(millis: number): Promise<void> {
     const end = this.clock + millis;
     for (;;) {
@@ -153,7 +153,7 @@ export class Page {
     this.clock = end;
   }
 
-  /** The engine is gone where it stands: nothing it says is heard any more. */
+  /** Simulates killing the worker by ignoring all further messages. */
   kill(): void {
     this.dead = true;
   }
@@ -193,12 +193,12 @@ export class Page {
   }
 }
 
-/** A world that is not the default one. */
+/** Returns a three-node test configuration with `change` applied. */
 export const config = (change: Partial<Config> = {}): Config => ({ ...DEFAULT_CONFIG, nodes: 3, seed: 5, ...change });
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Until everything that can happen without time has happened. */
+/** Lets pending asynchronous work run without advancing the clock. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 20; i++) await turn();
 }

@@ -1,4 +1,4 @@
-// The stretches under one leader, as the time track shows them: each ends where its leader ceases to lead, in whatever way.
+// Tests that each leader span on the time track ends when its node stops leading.
 import { describe, expect, it } from 'vitest';
 import { Page } from './testing.ts';
 
@@ -9,7 +9,7 @@ async function leadersAfter(scenario: string): Promise<readonly string[]> {
 }
 
 describe('leaderSpans', () => {
-  it('end at a crash, at a step-down, and where another leads', async () => {
+  it('end on a crash or when another node becomes leader', async () => {
     expect(await leadersAfter('cluster 3 exact\ntimeout n1\nrun until leader n1\ncrash n1')).toEqual(['1.n1 led']);
     expect(await leadersAfter('cluster 3 exact\ntimeout n1\nrun until leader n1\ntimeout n2\nrun until leader n2')).toEqual([
       '1.n1 led',
@@ -17,7 +17,7 @@ describe('leaderSpans', () => {
     ]);
   });
 
-  it('end where a leader that was removed hands over (M6), before anybody else leads', async () => {
+  it('end when a removed leader hands over (M6), before another node leads', async () => {
     const removed = 'cluster 3 exact\ntimeout n1\nrun until leader n1\nrun 60ms\nreconfigure n2 n3 by stop-the-world\nrun until removal n1';
     expect(await leadersAfter(removed)).toEqual(['1.n1 leads']);
     expect(await leadersAfter(`${removed}\nrun until handover n1`)).toEqual(['1.n1 led']);

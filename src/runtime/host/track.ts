@@ -1,5 +1,5 @@
-// What the time track shows of each branch, kept as the events happen: marks, and the stretches under one leader. Bounded: of too many marks
-// the least telling go first, and how many went is said.
+// Collects each branch's timeline markers and leader spans as events occur. Both are bounded: the least important markers are dropped
+// first, and their number is reported.
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
@@ -14,7 +14,7 @@ import type { LeaderSpan } from './protocol.ts';
 const MAX_MARKS = 600;
 const MAX_LEADER_SPANS = 400;
 
-/** The most telling first. */
+/** Marker kinds, most important first. */
 const ORDER: readonly TimelineMark['kind'][] = [
   'violation',
   'power-failure',
@@ -74,7 +74,7 @@ export class Track {
     this.branches.delete(branch.id);
   }
 
-  /** What is kept of a branch, to be given back to `know`. */
+  /** Returns a branch's track data, which can be persisted and later passed to `restore`. */
   of(branch: Branch): BranchTrack {
     let track = this.branches.get(branch.id);
     if (track === undefined) this.branches.set(branch.id, (track = makeTrack()));
@@ -85,7 +85,7 @@ export class Track {
     this.branches.set(branch.id, track);
   }
 
-  /** For the page. */
+  /** Returns a branch's track data in the form sent to the page. */
   frameOf(branch: Branch): {
     readonly marks: readonly TimelineMark[];
     readonly marksOmitted: number;
@@ -96,8 +96,8 @@ export class Track {
   }
 }
 
-// Most events make no mark and end no leaderSpan: told without making anything.
-/** Kinds of notes that make marks, or end a leaderSpan. */
+// Fast path: most events add no marker and end no leader span, which can be checked without allocating.
+/** Note kinds that add a marker or end a leader span. */
 const MARKING: ReadonlySet<string> = new Set(['lead', 'step-down', 'abdicate', 'install', 'configuration', 'membership']);
 
 function mayMark({ happening, notes, worldNotes }: CommonRecord): boolean {
@@ -111,7 +111,7 @@ function violationMark({ number, at, actor }: AnyRecord, moment: Moment): Timeli
   return { event: number, at, kind: 'violation', actor, text: `${invariant}: ${says}` };
 }
 
-// Half of the least telling kind goes, the older half.
+// Drops the older half of the markers of the least important kind.
 function thin(track: BranchTrack): void {
   const kind = ORDER.findLast((k) => track.marks.filter((m) => m.kind === k).length > 1) ?? 'lost';
   let toGo = track.marks.filter((m) => m.kind === kind).length >> 1;
@@ -136,7 +136,7 @@ function follow(track: BranchTrack, record: CommonRecord): void {
 const isEnd = (n: Note): boolean =>
   (n.kind === 'step-down' && n.was === 'leader') || n.kind === 'abdicate' || (n.kind === 'membership' && n.stage === 'handed-over');
 
-// `node` 0: whoever leads.
+// Ends the open leader span if it belongs to `node`. Node 0 matches any leader.
 function end(track: BranchTrack, node: NodeId, event: EventNumber, at: Micros): void {
   const last = track.leaderSpans.at(-1);
   if (last === undefined || last.to !== null || (node !== 0 && last.node !== node)) return;

@@ -1,4 +1,3 @@
-// The trend of the run that is open: up to its tip wherever one stands, gone on with, and another branch's where that is shown.
 import { expect, test } from 'vitest';
 import { Page } from './testing.ts';
 
@@ -8,7 +7,7 @@ async function going(): Promise<Page> {
   return page;
 }
 
-test('goes to the tip, and is the same after a seek, from the beginning or gone on with', async () => {
+test('covers the run to its tip, regardless of seeks or incremental computation', async () => {
   const page = await going();
   const first = await page.ask('trend');
   const { event } = await page.ask('digest');
@@ -24,7 +23,7 @@ test('goes to the tip, and is the same after a seek, from the beginning or gone 
   expect(await other.ask('trend')).toEqual(later);
 });
 
-test('is of the branch shown: after an act in the past, after undo, and of a run that was opened instead', async () => {
+test('follows the displayed branch after a fork, a branch switch or opening another run', async () => {
   const page = await going();
   const first = await page.ask('trend');
   await page.ask('seek', { event: 60 });
@@ -39,7 +38,7 @@ test('is of the branch shown: after an act in the past, after undo, and of a run
   expect((await page.ask('trend')).bins.reduce((sum, b) => sum + b.answered, 0)).toBe(0);
 });
 
-test('two asked at once are both answered alike', async () => {
+test('returns the same result for concurrent requests', async () => {
   const page = await going();
   const [a, b] = await Promise.all([page.ask('trend'), page.ask('trend')]);
   expect(a).toEqual(b);

@@ -1,10 +1,9 @@
-// An event in words, with what the checks found at it: the wording of an event knows only the event.
 import type { Moment } from '../../core/history/moment.ts';
 import type { AnyRecord } from '../../core/sim/events.ts';
 import { describe } from '../../core/narration/describe.ts';
 import type { DescribedEvent } from '../../core/narration/described.ts';
 
-/** `moment`: just after the event. */
+/** Describes an event, including any invariant violation found at it. `moment` is the state just after the event. */
 export function inWords(record: AnyRecord, moment: Moment): DescribedEvent {
   const said = describe(record, moment.world);
   const { violation } = moment;

@@ -1,14 +1,13 @@
-// Joins work beside the engine (a search, an exploration, a sweep, …) to its worker's thread and clock. Wiring only. Such work never touches a store,
-// nor the run that is open.
+// Connects a background job, such as a search or sweep, to its worker's messages and clock. Background jobs never access a store or the
+// open run.
 import { sleep } from '../host/sleep.ts';
 
-/** What such work is given. */
 export interface BesideDeps<Message> {
   readonly post: (message: Message) => void;
   /** Real time in ms. */
   readonly now: () => number;
   readonly sleep: (millis: number) => Promise<void>;
-  /** A bug: told, for whoever watches the worker. */
+  /** Reports an internal error. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -27,7 +26,7 @@ export function serveBeside<Message>(make: (deps: BesideDeps<Message>) => Beside
     sleep,
     failed: (error) => {
       setTimeout(() => {
-        throw error; // reaches the page's `onerror`, which says so
+        throw error; // Rethrow so that the page's `onerror` reports it.
       });
     },
   });

@@ -1,5 +1,5 @@
-// The stores of this browser: databases, files and markers by name. Each place where Synod is served has runs of its own, so that two on one host
-// do not write into one another's.
+// Browser storage backends: named databases, files and markers. Runs are namespaced by the path that Synod is served from, so that two
+// deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Durable, Progress, StoredRun } from './durable.ts';
 import { toFailure } from './failure.ts';
@@ -14,13 +14,13 @@ import { readRunContent, type RunContent } from './run-content.ts';
 import { COPIES, FILES, openSecondCopy } from './second-copy.ts';
 import type { Opened, OpenOptions } from './store.ts';
 
-/** The store of the time when a browser kept one run for all pages of a host. It belongs to the first page that opens it. */
+/** Name of the legacy store, which held one run for the whole host. The first deployment to open it owns it. */
 const SHARED = 'synod';
 const MOMENTS = ' moments';
 const MARKER = '-marker';
 const NO_COMMITS: Progress = { commits: 0, changes: 0 };
 
-/** `home`: the path of the page's folder. */
+/** `home` is the path of the page's folder. */
 export const platformOf = (name: string, home: string): Platform => ({
   durable: () => openIndexedDb({ name, home }),
   files: () => openOpfs(name),
@@ -29,7 +29,7 @@ export const platformOf = (name: string, home: string): Platform => ({
   tabs: openTabs(name),
 });
 
-/** One store by its name. */
+/** Opens a run's store by name. */
 export const openStore = (name: string, options: OpenOptions): Promise<Opened> => openWith(platformOf(name, ''), options);
 
 export function openLibrary(home: string): Library {
@@ -47,13 +47,11 @@ export function openLibrary(home: string): Library {
     isInUse,
     drop,
     acceptsId: (id) => id.startsWith(own) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(own.length)),
-    // By its time: where the list is lost, the newest is opened.
+    // IDs sort by creation time, so the newest run can be found if the run list is lost.
     newId: () => `${own} ${new Date().toISOString().slice(0, 23).replace(/[:.]/g, '')} ${newToken()}`,
     now: () => Date.now(),
   });
 }
-
-// Runs -------------------------------------------------------------------------------------------------------------------
 
 interface Tables extends DBSchema {
   runs: { key: string; value: RunEntry };
@@ -61,7 +59,7 @@ interface Tables extends DBSchema {
 
 function openList(name: string): RunList {
   if (typeof indexedDB === 'undefined') return makeMemoryList();
-  // Opened for each look: a page that sleeps with an open database is in the way of others.
+  // Open the database per operation, because a suspended tab with an open connection blocks other tabs.
   const using = async <T>(act: (db: IDBPDatabase<Tables>) => Promise<T>): Promise<T> => {
     const db = await openDB<Tables>(name, 1, { upgrade: (fresh) => void fresh.createObjectStore('runs', { keyPath: 'id' }) });
     try {
@@ -82,7 +80,7 @@ function openList(name: string): RunList {
   };
 }
 
-// Whatever is left of a store names it: a database, files, or the marker that there was one.
+// Finds stores by any remaining part: a database, a directory or a marker.
 async function storesNamed(prefix: string, home: string): Promise<readonly string[]> {
   const found = new Set<string>();
   const see = (name: string | undefined, end = ''): void => {
@@ -97,20 +95,20 @@ async function storesNamed(prefix: string, home: string): Promise<readonly strin
     },
     async () => (await caches.keys()).forEach((name) => see(name, MARKER)),
   ];
-  // Each is missing in some browsers, or over plain http.
+  // Each API is unavailable in some browsers or over plain HTTP.
   for (const look of looks) await look().catch(() => undefined);
   if (found.has(SHARED) && !(await isOurs(home))) found.delete(SHARED);
   return [...found];
 }
 
-/** Firefox before version 126 lists none. There, only those among `expected` are found. */
+/** Lists database names. Firefox before version 126 cannot list them, so only the `expected` names are probed there. */
 async function databases(...expected: string[]): Promise<readonly string[]> {
   if (typeof indexedDB.databases === 'function') return (await indexedDB.databases()).map((d) => d.name ?? '');
   const found = await Promise.all(expected.map(exists));
   return expected.filter((_, i) => found[i]);
 }
 
-// Asks for a database without making it.
+// Checks whether a database exists without creating it.
 function exists(name: string): Promise<boolean> {
   return new Promise((resolve) => {
     const request = indexedDB.open(name);
@@ -145,7 +143,7 @@ async function write(name: string, content: RunContent): Promise<void> {
     await durable.reset(run, NO_COMMITS);
     await writeSecondCopy(name, run).catch((thrown: unknown) => console.warn('The restored run has no second copy:', thrown));
   } catch (thrown) {
-    // An empty database would be listed as a run without a title.
+    // An empty database would be listed as an untitled run.
     if (toFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
     throw thrown;
   } finally {
@@ -174,7 +172,7 @@ async function isOurs(home: string): Promise<boolean> {
   }
 }
 
-// The database says it; where that is lost, the second copy does, whose first line is its head.
+// Reads the engine version from the database, or else from the header line of the backup journal.
 async function engineOf(name: string, home: string): Promise<number | null> {
   if ((await databases(name)).includes(name)) {
     const durable = await openIndexedDb({ name, home });
@@ -190,7 +188,7 @@ async function engineOf(name: string, home: string): Promise<number | null> {
   return null;
 }
 
-// Emptied first: a page that sleeps may hold a database open for long, and with it keep it from being deleted.
+// Clear each database first, because a suspended tab can hold it open and delay its deletion.
 async function drop(name: string): Promise<void> {
   if (typeof indexedDB !== 'undefined') {
     for (const db of [name, `${name}${MOMENTS}`]) {

@@ -1,16 +1,15 @@
-// Where a run is kept: one interface, two kinds (memory, IndexedDB), one contract suite for both.
-// A commit is all or nothing; after it resolves, a killed browser finds it again. Nothing here decides what to do about a loss: recover.ts does.
+// Interface of a run's primary storage, implemented in memory and on IndexedDB. Commits are atomic and survive a browser crash once they
+// resolve. recover.ts decides how to handle data loss.
 import type { EventNumber, Lsn, Micros } from '../../base/units.ts';
 import type { About } from '../../core/history/about.ts';
 import type { RunBranch } from '../../core/history/run.ts';
 import type { DiskRow, JournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 
-/** A branch, as it is stored. */
 export type StoredBranch = RunBranch;
 
 /**
- * The moment of which the stored rows are the disks: on branch `branch`, when exactly `event` events have been executed, at virtual time
- * `at`. The rows of a node are all its durable rows then.
+ * The point in the run that the stored disks reflect: on `branch`, after exactly `event` events, at virtual time `at`. The stored rows are
+ * all the rows that were durable at that point.
  */
 export interface Cut {
   readonly branch: number;
@@ -18,95 +17,98 @@ export interface Cut {
   readonly at: Micros;
 }
 
-/** A run as it was found. Rows are already checked: schema, bounds, checksum. */
+/** A run loaded from storage. Its rows have passed schema, bounds and checksum validation. */
 export interface StoredRun extends About {
-  /** Chosen when the run began; the same in both copies and in the marker. Later runs sort after earlier ones. */
+  /** ID assigned when the run starts, shared by the database, the backup journal and the marker. Later runs have higher IDs. */
   readonly session: string;
-  /** The version of the engine that executes it; absent: today's. */
+  /** Engine version that executes the run. Defaults to the current engine. */
   readonly engine?: number;
   readonly header: RunHeader;
   readonly branches: readonly StoredBranch[];
-  /** Per branch id, its own entries in order. */
+  /** Each branch's own journal entries in order, keyed by branch ID. */
   readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
   readonly cut: Cut;
-  /** Per node (index = node − 1) its rows in lsn order; a row that cannot be read has `flaw: 'damaged'` and is named in `damage`. */
+  /** Each node's rows in LSN order, indexed by node ID - 1. An unreadable row has `flaw: 'damaged'` and is reported in `damage`. */
   readonly disks: readonly (readonly DiskRow[])[];
-  /** One sentence for each row or store that was not as it should be. */
+  /** One message for each damaged row or table. */
   readonly damage: readonly string[];
   /** The run was restored without its disks. They are rebuilt when it is first opened. */
   readonly needsReplay?: true;
 }
 
-/** What a commit changes on one node's disk: first what goes, then what comes. */
+/** Changes to one node's disk in a commit. Removals are applied before additions. */
 export interface DiskChange {
-  /** 0-based: node − 1. */
+  /** Node ID - 1. */
   readonly node: number;
-  /** Every row at or above this lsn goes (1: all of them). */
+  /** Removes all rows with this LSN or higher. 1 removes every row. */
   readonly truncate?: Lsn;
-  /** Single rows that go: a log that is cut at its head (D6) loses rows before others that stay. */
+  /** Individual rows to remove. Log truncation (D6) removes rows that precede retained rows. */
   readonly remove: readonly Lsn[];
-  /** In lsn order. A row whose lsn is stored already takes its place. A row that now follows another one than before is among them. */
+  /** Rows to add or overwrite, in LSN order. Must include every retained row whose predecessor changed. */
   readonly add: readonly DiskRow[];
 }
 
-/** One transaction. */
+/** The changes written in one storage transaction. */
 export interface Commit {
   readonly rows: readonly DiskChange[];
-  /** How many disks there are now; absent: as many as before. */
+  /** The new number of disks. Omit if unchanged. */
   readonly disks?: number;
-  /** Entries at or beyond `from` that go (an act undone), before those of `journal` come. */
+  /** Removes journal entries at or after event `from` (an undo). Applied before `journal`. */
   readonly dropJournal?: readonly { readonly branch: number; readonly from: EventNumber }[];
-  /** Journal entries not stored yet. */
+  /** Journal entries to append. */
   readonly journal: readonly { readonly branch: number; readonly entry: JournalEntry }[];
-  /** All branches, where something about them changed (one that is not there any more goes with its journal); empty: as they were. */
+  /** The full branch list if any branch changed, and otherwise empty. Unlisted branches are deleted with their journals. */
   readonly branches: readonly StoredBranch[];
   readonly cut: Cut;
-  /** What is written about the run, where it changed. */
+  /** The run's metadata, if it changed. */
   readonly about?: About;
 }
 
-/** How much a copy has been given: commits since the run began, and of these, those that changed journal, branches, or what is written. */
+/** Counts a run's commits, and how many of them changed the journal, branches or metadata. */
 export interface Progress {
   readonly commits: number;
   readonly changes: number;
 }
 
-/** What `load` found. */
+/** Result of loading a run from the database. */
 export interface Loaded {
   readonly run: StoredRun;
   readonly progress: Progress;
-  /** The journal and the branches are whole: nothing of them is missing or unreadable. */
+  /** Whether the journal and branches are complete and readable. */
   readonly journalWhole: boolean;
-  /** What was written about the run is there and readable. */
+  /** Whether the run's metadata is present and readable. */
   readonly aboutWhole: boolean;
-  /** Nodes (0-based) whose stored rows are not all there and readable. */
+  /** Zero-based indexes of the nodes with missing or unreadable rows. */
   readonly damagedNodes: readonly number[];
 }
 
 export interface Durable {
   readonly kind: 'memory' | 'indexeddb';
-  /** Who may write: the token of the tab that has the run; '' where nobody has. @throws StorageFailure */
+  /** Returns the token of the tab that may write, or '' if no tab owns the run. @throws StorageFailure */
   owner(): Promise<string>;
-  /** From now on writes of others fail, those of tabs that have slept as well. @throws StorageFailure */
+  /** Takes ownership. Later writes by other tabs fail, including tabs that were suspended. @throws StorageFailure */
   claim(token: string): Promise<void>;
-  /** What is stored, or null where nothing is. A header that cannot be read is `unreadable`. With `rows: false` the disks may be left out, and no commit may follow. @throws StorageFailure */
+  /**
+   * Loads the run. Returns null if the store is empty, or `unreadable` if the header is corrupt. With `rows: false`, disks may be omitted
+   * and no commit may follow. @throws StorageFailure
+   */
   load(options?: { readonly rows: boolean }): Promise<Loaded | { readonly unreadable: string } | null>;
-  /** Resolves when the bytes are safe. @throws StorageFailure (quota, closed by another version, aborted) */
+  /** Resolves once the commit is durable. @throws StorageFailure (quota exceeded, closed by another version, or aborted) */
   commit(commit: Commit, progress: Progress): Promise<void>;
-  /** Replaces everything by this run, in one transaction. */
+  /** Replaces the store's contents with this run in one transaction. */
   reset(run: StoredRun, progress: Progress): Promise<void>;
-  /** The stored rows of one node as they are, for the disk panel: from the `from`th (0-based) on, at most `count`. */
+  /** Returns up to `count` raw rows of a node, starting at zero-based index `from`. Used by the disk panel. */
   rows(node: number, from: number, count: number): Promise<readonly StoredRow[]>;
-  /** How many rows each node has stored, by node − 1. */
+  /** Returns the number of stored rows per node, indexed by node ID - 1. */
   counts(): readonly number[];
   close(): void;
 }
 
-/** A row as it lies in the store: the record's text, the row before it, and the checksum of it all. */
+/** A disk row in its stored form: the serialized record, a link to the previous row, and a checksum over both. */
 export interface StoredRow {
   readonly node: number;
   readonly lsn: Lsn;
-  /** The lsn of the row before it; 0 for the first. A row that is missing is noticed by it. */
+  /** LSN of the previous row, or 0 for the first. Used to detect missing rows. */
   readonly after: Lsn;
   readonly text: string;
   readonly sum: string;
@@ -114,7 +116,7 @@ export interface StoredRow {
 
 export type FailureReason = 'newer' | 'quota' | 'blocked' | 'closed' | 'aborted' | 'unavailable' | 'read-only' | 'taken' | 'unknown';
 
-/** Its message is a sentence for the person. */
+/** A storage error with a user-facing message. */
 export class StorageFailure extends Error {
   override readonly name = 'StorageFailure';
   readonly reason: FailureReason;

@@ -23,7 +23,7 @@ const setupOf = ({ header, branches, journal }: Pick<RunContent, 'header' | 'bra
   branches.map(({ id, name }) => [name, journal.get(id) ?? []]),
 ];
 
-/** By scenario text. A world's inputs are known only after running its script. */
+/** Memoized by scenario text, because a scenario's inputs are known only after running its script. */
 const worldSetups = new Map<string, unknown>();
 
 function setupOfWorld(text: string): unknown {

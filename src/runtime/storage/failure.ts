@@ -1,4 +1,4 @@
-// What a browser may answer instead of storing, as a reason and a sentence that tells the person what it means and what can be done.
+// Maps browser storage errors to a reason and a user-facing message that says what to do.
 import { StorageFailure, type FailureReason } from './durable.ts';
 
 const SENTENCES: Readonly<Record<FailureReason, string>> = {
@@ -27,7 +27,7 @@ const REASONS: Readonly<Record<string, FailureReason>> = {
 
 export const failure = (reason: FailureReason): StorageFailure => new StorageFailure(reason, SENTENCES[reason]);
 
-/** Anything thrown by a platform's store. What it said itself is kept where no better sentence is known. */
+/** Converts any thrown value to a `StorageFailure`. Unrecognized errors keep their original message. */
 export function toFailure(thrown: unknown): StorageFailure {
   if (thrown instanceof StorageFailure) return thrown;
   const name = thrown instanceof Error || isNamed(thrown) ? thrown.name : '';

@@ -1,6 +1,8 @@
-// The few files of the second copy: what is asked of them, and a kind in memory for tests, which cuts, changes and fails them.
+// File interface used by the backup journal, and an in-memory implementation for fault injection in tests.
 
-/** A file held open by one owner. Writes reach the operating system at once, the disk at `flush`. All may throw what the platform throws. */
+/**
+ * An exclusively opened file. Writes reach the operating system immediately and the disk on `flush`. Any method may throw a platform error.
+ */
 export interface ByteFile {
   size(): number;
   readAll(): Uint8Array;
@@ -11,14 +13,14 @@ export interface ByteFile {
 }
 
 export interface Files {
-  /** Opens the file, which is made where it is missing. */
+  /** Opens a file, creating it if necessary. */
   open(name: string): Promise<ByteFile>;
 }
 
-/** Files in memory, by name; `failing` makes every write fail. */
+/** In-memory files keyed by name. Setting `failing` makes every write throw. */
 export interface MemoryFiles extends Files {
   readonly bytes: Map<string, Uint8Array>;
-  /** What a cut of the machine's power leaves. */
+  /** Contents at the last flush, which would survive a power failure. */
   readonly flushed: Map<string, Uint8Array>;
   failing: boolean;
 }

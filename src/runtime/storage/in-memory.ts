@@ -1,5 +1,4 @@
-// A store that keeps nothing beyond the page, where that is meant: for the stand-alone page. It asks the browser for nothing, finds nothing, and
-// has nothing to report.
+// Non-persistent storage for the standalone page. Uses no browser storage and shows no storage notices.
 import { failure } from './failure.ts';
 import { KeptStore } from './kept-store.ts';
 import { makeMemoryDurable } from './memory.ts';
@@ -9,7 +8,7 @@ import { newToken, NOBODY } from './owner.ts';
 import { Past } from './past.ts';
 import type { Opened, OpenOptions } from './store.ts';
 
-/** The runs of a page that keeps none. */
+/** Returns a run library that persists nothing. */
 export const openNothing = (): Library =>
   new Library({
     list: makeMemoryList(),

@@ -1,17 +1,17 @@
-// A run in IndexedDB: one database, three stores (meta, journal, rows), one read-write transaction for each commit.
-// Durability is 'relaxed': measured, no acknowledged transaction was lost to SIGKILL either way, strict costs a third of the commits a second
-// (2,500–3,500 against 4,300–4,700), and what a cut of the machine's own power may take is in the second copy, which is flushed.
+// Stores a run in one IndexedDB database with three object stores (meta, journal, rows) and one transaction per commit.
+// Durability is 'relaxed'. In measurements, neither mode lost an acknowledged transaction to SIGKILL, and 'strict' cost a third of the
+// throughput (2,500-3,500 versus 4,300-4,700 commits per second). The backup journal is flushed, so it covers power failures.
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Durable, Loaded, StoredRow } from './durable.ts';
 import { failure, toFailure } from './failure.ts';
 import { makeLedger, planCommit, planReset, type Ledger, type Plan } from './ledger.ts';
 import { Assembly, isNode, type StoredEntry, type StoredText } from './stored.ts';
 
-/** Beside the run's own texts: which tab may write. */
+/** Record in the meta store that identifies the tab allowed to write. */
 interface Owner {
   readonly key: 'owner';
   readonly token: string;
-  /** The page that the run belongs to, by its folder. */
+  /** Folder path of the deployment that owns the run. */
   readonly home: string;
 }
 
@@ -24,20 +24,20 @@ type Database = IDBPDatabase<Tables>;
 
 const VERSION = 1;
 const STORES = ['meta', 'journal', 'rows'] as const;
-/** A `getAll` of 10,000 rows takes 55 ms: pages keep the thread alive between them. */
+/** Rows per read. A `getAll` of 10,000 rows takes 55 ms, so paging keeps the thread responsive. */
 const PAGE = 5_000;
-/** A database that does not open in this time is taken as blocked; some browsers never answer. */
+/** A database that takes longer to open is treated as blocked. Some browsers never respond. */
 const OPEN_MS = 5_000;
 
 export interface IndexedDbOptions {
   readonly name: string;
-  /** Whose run it is: the path of the page's folder. */
+  /** Folder path of the deployment that owns the run. */
   readonly home?: string;
-  /** Told how many rows have been read so far. */
+  /** Called with the number of rows read so far. */
   readonly progress?: (rows: number) => void;
 }
 
-/** @throws StorageFailure where there is no IndexedDB, or another tab blocks it */
+/** @throws StorageFailure if IndexedDB is unavailable or blocked by another tab. */
 export async function openIndexedDb(
   options: IndexedDbOptions,
 ): Promise<Durable & { home(): Promise<string | null>; engine(): Promise<number | null> }> {
@@ -80,14 +80,14 @@ async function guarded<T>(act: () => Promise<T>): Promise<T> {
   try {
     return await act();
   } catch (thrown) {
-    // A broken assumption of our own is a bug and not the platform's failure.
+    // A failed assertion is a bug, not a storage failure.
     if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
     throw toFailure(thrown);
   }
 }
 
 interface Connection {
-  /** @throws StorageFailure once it has been closed */
+  /** @throws StorageFailure if the connection is closed. */
   readonly use: () => Database;
   readonly close: () => void;
 }
@@ -102,7 +102,7 @@ async function connect(name: string): Promise<Connection> {
         fresh.createObjectStore('journal', { keyPath: ['branch', 'n'] });
         fresh.createObjectStore('rows', { keyPath: ['node', 'lsn'] });
       },
-      // Another tab deletes or upgrades the database: it goes on, this one notices at its next commit.
+      // Another tab is deleting or upgrading the database. Let it proceed; this tab's next commit fails.
       blocking: (_current, _wanted, event) => {
         closed = true;
         (event.target as IDBDatabase).close();
@@ -121,7 +121,9 @@ async function connect(name: string): Promise<Connection> {
   return { use, close };
 }
 
-/** After a browser was killed, its files may be damaged, or held by what is left of it: it says so, and opens them when it is asked again. */
+/**
+ * After a browser crash, the database files may be damaged or still locked. Opening then fails with UnknownError but can succeed on retry.
+ */
 const OPEN_TRIES = 6;
 const BETWEEN_TRIES_MS = 400;
 
@@ -136,7 +138,7 @@ async function persistently(open: () => Promise<Database>): Promise<Database> {
   }
 }
 
-/** For the first transaction: a database may open and then never answer, as long as a sleeping page holds it. */
+/** Adds a timeout to the first transaction, which can hang while a suspended tab holds the database. */
 function answered<T>(reading: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const late = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(failure('blocked')), OPEN_MS)));
@@ -159,7 +161,7 @@ async function inTime(opening: Promise<Database>): Promise<Database> {
   }
 }
 
-// Bare requests: a promise for each of some hundred puts would cost as much as the puts. Their errors abort the transaction.
+// Uses raw requests because a promise per put would double the cost. A failed request aborts the transaction.
 async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): Promise<void> {
   const tx = db.transaction(STORES, 'readwrite', { durability: 'relaxed' });
   const done = tx.done;
@@ -169,7 +171,7 @@ async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): 
       IDBObjectStore,
       IDBObjectStore,
     ];
-    // Answered before the transaction can be complete: where another tab has the run, nothing of this is stored.
+    // This read completes before the transaction can commit, so nothing is written if another tab owns the run.
     let taken = false;
     const owner = meta.get('owner');
     owner.onsuccess = () => {
@@ -188,7 +190,7 @@ async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): 
       throw taken ? failure('taken') : thrown;
     });
   } catch (thrown) {
-    // Nothing of a half-made commit may stay.
+    // Abort so that no part of the commit is stored.
     if (thrown instanceof Error && thrown.name === 'DataCloneError') tx.abort();
     await Promise.allSettled([done]);
     throw thrown;
@@ -197,7 +199,7 @@ async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): 
 
 const ownerIn = (found: StoredText | Owner | undefined): string => (found !== undefined && 'token' in found ? found.token : '');
 
-// One transaction, so that what is read is one moment of the run, even where another tab is writing.
+// Reads in one transaction to get a consistent snapshot even if another tab is writing.
 async function load(
   db: Database,
   ledger: Ledger,

@@ -1,5 +1,5 @@
-// The open store: commits to both copies in the right order, keeps count, and says what can no longer be kept. Inputs reach the second copy
-// before IndexedDB and before they take effect; the mark follows the commit. Never decides about losses found at the start (open.ts).
+// An open run store. Writes inputs to the backup journal first, then commits to IndexedDB, then records the commit point. Inputs take
+// effect only after that. open.ts handles data loss found at startup.
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/units.ts';
 import { failure, toFailure } from './failure.ts';
@@ -12,35 +12,35 @@ import type { Tabs } from './owner.ts';
 import type { SecondCopy } from './second-copy.ts';
 import type { NewRun, Store } from './store.ts';
 
-/** What the store is made of when it opens. */
+/** Dependencies and initial state of a `PersistentStore`. */
 export interface StoreParts {
   durable: Durable;
-  /** Memory: why. */
+  /** Reason why the run is stored only in memory, or null. */
   why: string | null;
-  /** What this tab holds the run by; null: another tab has it. */
+  /** This tab's ownership token, or null if another tab owns the run. */
   token: string | null;
   readonly tabs: Tabs;
   second: SecondCopy | null;
   secondWords: string;
   readonly marker: Marker | null;
   readonly past: Past;
-  /** Opens the database again, after its connection was lost. */
+  /** Reopens the database after the connection is lost. */
   readonly reopen: () => Promise<Durable>;
-  /** Told when another tab has gone on with the run. */
+  /** Called when another tab takes over the run. */
   readonly lost: () => void;
   readonly notice: (notice: StorageNotice) => void;
-  /** Of the engine that executes the run. */
+  /** Version of the engine that executes the run. */
   readonly engine: number;
   session: string;
   progress: Progress;
 }
 
-/** A record with its checksum, as it lies in the browser's files. */
+/** Estimated size on disk of one row with its checksum. */
 const BYTES_OF_ROW = 300;
 
 export const SECOND_KEPT = 'The journal is kept a second time in a file, each input before it takes effect.';
 
-/** The next session: later than any that was ever found here. */
+/** Returns a session ID that sorts after all known IDs. */
 export function nextSession(known: readonly (string | undefined)[]): string {
   const epoch = Math.max(0, ...known.map((s) => (s === undefined ? 0 : Number.parseInt(s, 10)))) + 1;
   const random = crypto.getRandomValues(new Uint8Array(8));
@@ -49,7 +49,7 @@ export function nextSession(known: readonly (string | undefined)[]): string {
 
 export class KeptStore implements Store {
   private readonly parts: StoreParts;
-  /** A commit is under way: the next one awaits it. */
+  /** True while a commit is in progress. Callers must await each commit. */
   private busy = false;
   private settled: Promise<void> = Promise.resolve();
 
@@ -143,7 +143,7 @@ export class KeptStore implements Store {
     this.parts.lost();
   }
 
-  /** Gives the run up, so that any tab may go on with it. */
+  /** Releases ownership so that any tab can take over the run. */
   async close(): Promise<void> {
     const { durable, second, past, token } = this.parts;
     this.parts.token = null;
@@ -157,20 +157,20 @@ export class KeptStore implements Store {
     }
   }
 
-  // Another tab goes on with the run: what was under way comes to its end first.
+  // Hands the run to another tab after the write in progress completes.
   private async giveUp(): Promise<void> {
     await this.settled;
     await this.close();
     this.parts.lost();
   }
 
-  /** Writes the second copy from the run, which is in IndexedDB already. For the opening. */
+  /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
   writeSecond(run: StoredRun): Promise<void> {
     this.onSecond((second) => second.begin(run, this.parts.progress));
     return this.mark(run);
   }
 
-  /** Puts the run into IndexedDB as it is, and then into the second copy. For the opening. */
+  /** Writes the run to IndexedDB and then to the backup journal. Used while opening. */
   async place(run: StoredRun): Promise<void> {
     await this.writeWhole(run, this.parts.progress);
   }
@@ -184,7 +184,7 @@ export class KeptStore implements Store {
     await this.writeSecond(run);
   }
 
-  // The marker is a witness only: without it, the run is as safe as before.
+  // The marker only helps detect data loss, so a failed write is not an error.
   private async mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
     try {
       await this.parts.marker?.write({ session, title });

@@ -1,5 +1,5 @@
-// What a store holds, in short: per node the lsns of its rows, per branch the events of its journal. From it and a commit follow the puts
-// and deletes of one transaction, without reading the store. Changed only after the transaction is complete.
+// An in-memory index of a store: row LSNs per node and journal event numbers per branch. It lets a commit be planned as puts and deletes
+// without reading the store, and is updated only after the transaction completes.
 import { assert } from '../../base/assert.ts';
 import { aboutOf } from '../../core/history/about.ts';
 import type { EventNumber, Lsn } from '../../base/units.ts';
@@ -7,26 +7,26 @@ import type { Commit, DiskChange, Progress, StoredRow, StoredRun } from './durab
 import { aboutText, branchesText, cutText, headerText, storeEntry, type StoredEntry, type StoredText } from './stored.ts';
 import { storeRow } from './rows.ts';
 
-/** Mutable, owned by its store. */
+/** Mutable; owned by its store. */
 export interface Ledger {
   readonly lsns: Lsn[][];
   readonly journal: Map<number, EventNumber[]>;
-  /** The checksum of what is written about the run; null: nothing is stored. */
+  /** Checksum of the stored run metadata, or null if there is none. */
   about: string | null;
 }
 
 export const makeLedger = (): Ledger => ({ lsns: [], journal: new Map(), about: null });
 
-/** One transaction in terms of the store: deletes first, then puts. */
+/** The deletes and puts of one transaction. Deletes are applied first. */
 export interface Plan {
-  /** Rows of `node` from `from` to `to` go. */
+  /** Inclusive LSN ranges to delete. */
   readonly deleteRows: readonly { readonly node: number; readonly from: Lsn; readonly to: Lsn }[];
-  /** The journal of `branch` from its `from`th entry (0-based) on goes. */
+  /** Deletes a branch's journal entries from zero-based index `from` onward. */
   readonly deleteJournal: readonly { readonly branch: number; readonly from: number }[];
   readonly rows: readonly StoredRow[];
   readonly journal: readonly StoredEntry[];
   readonly meta: readonly StoredText[];
-  /** The ledger when it is done. */
+  /** Updates the index. Call after the transaction completes. */
   readonly settle: () => void;
 }
 
@@ -36,12 +36,12 @@ interface Draft {
   readonly rows: StoredRow[];
   readonly journal: StoredEntry[];
   readonly settle: (() => void)[];
-  /** Lengths when it is done. */
+  /** Row and entry counts after the transaction. */
   readonly nodes: { count: number; last: Lsn }[];
   readonly entries: Map<number, number>;
 }
 
-/** @throws AssertionFailure where rows or entries would not be in order: a bug of the caller's. */
+/** @throws AssertionFailure if rows or entries are out of order, which is a bug in the caller. */
 export function planCommit(ledger: Ledger, commit: Commit, progress: Progress): Plan {
   const draft = makeDraft(ledger);
   assert(new Set(commit.rows.map((c) => c.node)).size === commit.rows.length, 'a commit has one change for each node');
@@ -66,7 +66,7 @@ export function planCommit(ledger: Ledger, commit: Commit, progress: Progress): 
   return { ...draft, meta, settle: () => draft.settle.forEach((settle) => settle()) };
 }
 
-/** Everything anew. The store deletes all first. */
+/** Plans writing a whole run. The caller must clear the store first. */
 export function planReset(ledger: Ledger, run: StoredRun, progress: Progress): Plan {
   const fresh = makeLedger();
   const plan = planCommit(fresh, wholeOf(run), progress);
@@ -92,7 +92,7 @@ function makeDraft(ledger: Ledger): Draft {
   return { deleteRows: [], deleteJournal: [], rows: [], journal: [], settle: [], nodes, entries };
 }
 
-// As many disks as there are nodes: on another branch, or after one was added, there may be fewer or more.
+// Resizes the disk list. The number of nodes can change on a branch switch or when a node is added.
 function fitDisks(disks: number, { nodes, deleteRows }: Draft): void {
   assert(
     nodes.slice(disks).every((n) => n.count === 0),
@@ -120,7 +120,7 @@ function planDisk(ledger: Ledger, change: DiskChange, draft: Draft): void {
   draft.settle.push(() => add.forEach((row) => lsns.push(row.lsn)));
 }
 
-// Rows go, or take the place of others. Each row names the one before it: where that is another now, the row must come anew.
+// Plans removals and overwrites. Each row links to its predecessor, so a row whose predecessor changes must be rewritten.
 function planRewritten(lsns: Lsn[], change: DiskChange, draft: Draft): void {
   const { node, truncate = Infinity, remove, add } = change;
   const gone = new Set(remove);
@@ -143,7 +143,7 @@ function planRewritten(lsns: Lsn[], change: DiskChange, draft: Draft): void {
   draft.settle.push(() => lsns.splice(0, lsns.length, ...after));
 }
 
-// Neighbours that go are one range.
+// Merges adjacent deleted rows into ranges.
 function rangesOf(node: number, lsns: readonly Lsn[], goes: (lsn: Lsn) => boolean): Plan['deleteRows'][number][] {
   const ranges: { node: number; from: Lsn; to: Lsn }[] = [];
   let open = false;
@@ -156,7 +156,7 @@ function rangesOf(node: number, lsns: readonly Lsn[], goes: (lsn: Lsn) => boolea
   return ranges;
 }
 
-/** The place of the first lsn at or above `lsn`, below `end`. */
+/** Binary search for the first index below `end` whose value is at least `lsn`. */
 function indexOf(lsns: readonly number[], lsn: number, end: number): number {
   let low = 0;
   let high = end;

@@ -1,4 +1,3 @@
-// The runs of a browser: found, begun, renamed, let go; and whose they are.
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
@@ -15,7 +14,7 @@ beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
 });
 
-/** A program that works with one run of the library, and leaves it. */
+/** Creates a run in the library, executes it and closes it. */
 async function begun(library: Library, title: string, events = 200): Promise<{ id: string; events: number }> {
   let id = '';
   const lab = await Lab.start(HEADER, async (options) => {
@@ -29,15 +28,15 @@ async function begun(library: Library, title: string, events = 200): Promise<{ i
   return { id, events };
 }
 
-/** The run goes on from its last commit: near its end, and the same to the byte. */
+/** Asserts that the run resumed near its last event with an identical state digest. */
 function sameAs(lab: Lab, events: number): void {
   expect(lab.world.events).toBeLessThanOrEqual(events + 1);
   expect(lab.world.events).toBeGreaterThan(events - 50);
   expect(lab.world.digest()).toBe(execute(HEADER, [], lab.world.events).digest());
 }
 
-describe('the runs of a browser', () => {
-  it('lie beside one another: opening one leaves the others as they are', async () => {
+describe('run library', () => {
+  it('opens one run without affecting the others', async () => {
     const library = openLibrary('/a/');
     const first = await begun(library, 'First', 200);
     const second = await begun(library, 'Second', 500);
@@ -50,20 +49,20 @@ describe('the runs of a browser', () => {
     }
   });
 
-  it('belong to the folder that the page is served from', async () => {
+  it('separates runs by the folder that the page is served from', async () => {
     await begun(openLibrary('/a/'), 'Of a');
     expect(await openLibrary('/b/').all()).toEqual([]);
     expect((await openLibrary('/a/').all()).map((r) => r.title)).toEqual(['Of a']);
   });
 
-  it('are found without their list, by their stores', async () => {
+  it('finds runs by their stores when the run list is lost', async () => {
     const library = openLibrary('/a/');
     const { id } = await begun(library, 'First');
     indexedDB.deleteDatabase('synod %2Fa%2F');
     expect((await library.all()).map((r) => r.id)).toEqual([id]);
   });
 
-  it('tell their engine also in a browser that cannot list its databases', async () => {
+  it("reads a run's engine version when the browser cannot list databases", async () => {
     const library = openLibrary('/a/');
     const { id } = await begun(library, 'First');
     Object.assign(indexedDB, { databases: undefined });
@@ -72,7 +71,7 @@ describe('the runs of a browser', () => {
     expect(await library.engineOf(id)).toBeNull();
   });
 
-  it('renamed, and let go', async () => {
+  it('renames and removes a run', async () => {
     const library = openLibrary('/a/');
     const { id } = await begun(library, 'First');
     await library.rename(id, 'Homework');
@@ -83,15 +82,15 @@ describe('the runs of a browser', () => {
   });
 });
 
-describe('the one run of the time when a browser kept one', () => {
+describe('legacy single-run store', () => {
   const before = async (): Promise<void> => {
     const lab = await Lab.start(HEADER, (options) => openStore('synod', options));
     await lab.run(300);
     await lab.store.close();
-    await putRaw({ name: 'synod', table: 'meta', key: 'owner' }); // nobody owned it then
+    await putRaw({ name: 'synod', table: 'meta', key: 'owner' }); // Legacy stores had no owner record.
   };
 
-  it('is found, opens whole, and belongs to the first page that opens it', async () => {
+  it('opens intact and belongs to the first deployment that opens it', async () => {
     await before();
     const library = openLibrary('/a/');
     expect((await library.all()).map((r) => r.id)).toEqual(['synod']);
@@ -104,8 +103,8 @@ describe('the one run of the time when a browser kept one', () => {
   });
 });
 
-describe('a tab that has lost its run', () => {
-  it('writes nothing any more, and is told', async () => {
+describe('a tab whose run was taken over', () => {
+  it('is notified and can no longer write', async () => {
     const told = vi.fn();
     const first = await Lab.start(HEADER, (options) => openStore('r', { ...options, lost: told }));
     await first.run(100);

@@ -1,21 +1,21 @@
-// The runs that this browser keeps for the page: each in a store of its own, so that opening one never touches another. Which there are is known
-// from a list, and, where that is lost, from the stores themselves.
+// The library of runs stored in this browser. Each run has its own store, so opening one never affects another. Runs are found through a
+// list, or by scanning the stores if the list is lost.
 import type { Micros } from '../../base/units.ts';
 import { hasUserChanges, isRecreatable } from './eviction.ts';
 import type { RunContent } from './run-content.ts';
 import type { Opened, OpenOptions } from './store.ts';
 
-/** What is known of a kept run without opening it. */
+/** Summary of a stored run, available without opening it. */
 export interface RunEntry {
-  /** The name of its store. */
+  /** Name of the run's store. */
   readonly id: string;
   readonly title: string;
-  /** When it began, and when it was last open: ms since 1970. */
+  /** Times when the run was created and last opened, in milliseconds since the Unix epoch. */
   readonly begun: number;
   readonly used: number;
   readonly events: number;
   readonly at: Micros;
-  /** How much its store holds, about, in bytes. */
+  /** Approximate size of the run's store. */
   readonly bytes: number;
   /** The user has acted or written in the run. `false` may be out of date, so it never justifies eviction. */
   readonly touched: boolean;
@@ -23,17 +23,17 @@ export interface RunEntry {
   readonly custom?: boolean;
 }
 
-/** The browser, or what stands in for it in tests. */
+/** Storage operations that the library needs from the browser or a test double. */
 export interface LibraryPlatform {
   readonly list: RunList;
-  /** Stores that are there, whatever the list says. */
+  /** Lists the existing stores, independently of the run list. */
   readonly stores: () => Promise<readonly string[]>;
   readonly open: (id: string, options: OpenOptions) => Promise<Opened>;
-  /** The engine that its run was executed by, as it says itself; null: there is none, or it cannot be read. */
+  /** Reads the engine version recorded in a store. Null if there is none or it is unreadable. */
   readonly engineOf: (id: string) => Promise<number | null>;
-  /** Null: the store is empty. Throws if the run is damaged. */
+  /** Returns null if the store is empty. Throws if the run is damaged. */
   readonly read: (id: string) => Promise<RunContent | null>;
-  /** Fills a new store. */
+  /** Writes a run to a new store. */
   readonly write: (id: string, run: RunContent) => Promise<void>;
   /** Whether a live tab has the run open for writing. */
   readonly isInUse: (id: string) => Promise<boolean>;
@@ -63,7 +63,7 @@ export class Library {
     this.platform = platform;
   }
 
-  /** The one used last comes first. */
+  /** Lists all runs, most recently used first. */
   async all(): Promise<readonly RunEntry[]> {
     const { list, stores } = this.platform;
     const listed = await attempt(() => list.all(), []);
@@ -71,25 +71,25 @@ export class Library {
     return [...[...listed].sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
   }
 
-  /** The engine that a run needs. Null: it has none yet. */
+  /** Returns the engine version that a run needs, or null if none is recorded. */
   engineOf(id: string): Promise<number | null> {
     return attempt(() => this.platform.engineOf(id), null);
   }
 
-  /** Opens the run, or the one used last, or, where there is none, an empty store. */
+  /** Opens the requested run. Falls back to the most recently used run, and then to a new empty store. */
   async open(wanted: string | null, options: OpenOptions): Promise<Opened & { readonly id: string }> {
     const all = await this.all();
     const id = (all.find((e) => e.id === wanted) ?? all[0])?.id ?? this.platform.newId();
     return { ...(await this.platform.open(id, options)), id };
   }
 
-  /** An empty store for a new run. */
+  /** Creates an empty store for a new run. */
   async create(options: OpenOptions): Promise<Opened & { readonly id: string }> {
     const id = this.platform.newId();
     return { ...(await this.platform.open(id, options)), id };
   }
 
-  /** What has become of a run that is open. */
+  /** Updates an open run's entry and its last-used time. */
   async note(id: string, facts: Omit<RunEntry, 'id' | 'begun' | 'used'>): Promise<void> {
     const now = this.platform.now();
     await attempt(async () => {
@@ -108,7 +108,7 @@ export class Library {
     await this.platform.list.remove(id);
   }
 
-  /** The stored run, without opening it. Null: the store is empty. Throws if the run is damaged. */
+  /** Reads a stored run without opening it. Returns null if the store is empty. Throws if the run is damaged. */
   read(id: string): Promise<RunContent | null> {
     return this.platform.read(id);
   }
@@ -164,10 +164,10 @@ const summaryOf = (run: RunContent): Pick<RunEntry, 'title' | 'events' | 'at' | 
   touched: hasUserChanges(run),
 });
 
-/** Of which only the store is left. */
+/** Placeholder entry for a store that is missing from the run list. */
 const unknownRun = (id: string): RunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
 
-// The list is a convenience: a run opens without it.
+// Errors are logged and ignored, because runs can be opened without the list.
 async function attempt<T>(act: () => Promise<T>, otherwise: T): Promise<T> {
   try {
     return await act();
@@ -177,7 +177,7 @@ async function attempt<T>(act: () => Promise<T>, otherwise: T): Promise<T> {
   }
 }
 
-/** In memory, for tests and where nothing else is there. */
+/** Returns an in-memory run list, for tests and for browsers without IndexedDB. */
 export function makeMemoryList(): RunList {
   const entries = new Map<string, RunEntry>();
   return {

@@ -1,5 +1,5 @@
-// The text of the second copy: lines with checksums, appended one after another. A file begins with a base (the run as it was when the file was
-// begun) and goes on with one line for each commit that changed the journal or what is written about the run. A torn end is cut off; nothing before it can be harmed by it.
+// File format of the backup journal: append-only lines with checksums. A file starts with a base snapshot of the run, followed by one line
+// per commit that changed the journal or metadata. A torn last line is discarded and cannot corrupt earlier lines.
 import * as v from 'valibot';
 import { aboutOf, onlyTitle, type About } from '../../core/history/about.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
@@ -8,18 +8,18 @@ import type { Commit, Cut, Progress, StoredBranch, StoredRun } from './durable.t
 import { sumOf } from './rows.ts';
 import { branchesSchema, cutSchema, progressSchema, sessionSchema, storedHeader, storedHeaderSchema, type StoredHeader } from './stored.ts';
 
-/** The part of a run that the second copy holds: everything but the disks, which follow by re-execution. Mutable, one owner. */
+/** The contents of the backup journal: the whole run except its disks, which replay can rebuild. Mutable; do not share. */
 export interface JournalCopy {
   readonly head: StoredHeader;
   branches: readonly StoredBranch[];
   about: About;
   readonly journal: Map<number, JournalEntry[]>;
-  /** Of the last line. */
+  /** Commit counts and commit point as of the last line. */
   progress: Progress;
   cut: Cut;
 }
 
-/** What a commit changes in the journal, as one line. */
+/** One commit's changes to the journal, stored as one line. */
 export type ChangeLine = Pick<Commit, 'journal' | 'branches' | 'cut' | 'about'> & {
   readonly drop: NonNullable<Commit['dropJournal']>;
   readonly progress: Progress;
@@ -45,17 +45,17 @@ const changeSchema: v.GenericSchema<unknown, ChangeLine> = v.strictObject({
 });
 const bodySchema = v.union([changeSchema, entriesSchema, readySchema]);
 
-/** Journal entries on one line of a base. */
+/** Maximum journal entries per line of a base snapshot. */
 const ENTRIES_A_LINE = 500;
 
-/** The place of a line is in its checksum: a line of another file, or from another place, does not fit. */
+/** The checksum covers the line's position, so a line from another file or offset fails validation. */
 const line = (place: string, value: unknown): string => {
   const text = JSON.stringify(value);
   return `${sumOf(place, text)} ${text}\n`;
 };
 const placeOf = (generation: number, n: number): string => (n === 0 ? 'second' : `second ${generation} ${n}`);
 
-/** The lines of a base, and how many. */
+/** Serializes a base snapshot. Returns its text and line count. */
 export function baseLines(generation: number, copy: JournalCopy): { readonly text: string; readonly lines: number } {
   const values: unknown[] = [{ generation, head: copy.head, branches: copy.branches, about: copy.about }];
   for (const [branch, entries] of copy.journal)
@@ -75,7 +75,7 @@ export const copyOf = (run: StoredRun, progress: Progress): JournalCopy => ({
   cut: run.cut,
 });
 
-/** The commit takes effect in the copy. */
+/** Applies a change to the in-memory copy. */
 export function applyChange(copy: JournalCopy, change: ChangeLine): void {
   for (const { branch, from } of change.drop)
     copy.journal.set(
@@ -98,13 +98,13 @@ export function applyChange(copy: JournalCopy, change: ChangeLine): void {
 export interface ReadFile {
   readonly generation: number;
   readonly copy: JournalCopy;
-  /** Lines that are whole. */
+  /** Number of valid lines. */
   readonly lines: number;
-  /** A line that cannot be read stands before others that can: what follows it is not used. One sentence, or null. */
+  /** Message set if a corrupt line precedes valid lines, which are then ignored. Otherwise null. */
   readonly damage: string | null;
 }
 
-/** Null: no whole base is there. */
+/** Parses a backup journal file. Returns null if it has no complete base snapshot. */
 export function readLines(text: string): ReadFile | null {
   const lines = text.split('\n');
   const base = readLine(lines[0] ?? '', 'second', baseSchema);
@@ -134,7 +134,7 @@ export function readLines(text: string): ReadFile | null {
   return { generation, copy, lines: n, damage: damageAfter(lines, n, generation) };
 }
 
-// A torn append leaves one bad line at the end. A bad line with whole ones behind it is damage.
+// A bad last line is a torn append. A bad line followed by valid lines is corruption.
 function damageAfter(lines: readonly string[], n: number, generation: number): string | null {
   for (let later = n + 1; later < lines.length; later++)
     if (fits(lines[later]!, placeOf(generation, later)))
@@ -150,7 +150,7 @@ function readLine<T>(found: string, place: string, schema: v.GenericSchema<unkno
   return checked.ok ? checked.value : null;
 }
 
-/** Where the last commit that was acknowledged left the run: kept in two places by turns, so that one is always whole. */
+/** The point of the last acknowledged commit. Written to two slots alternately, so that one slot is always intact. */
 export interface CutLine {
   readonly session: string;
   readonly progress: Progress;
@@ -162,7 +162,7 @@ export const MARK_BYTES = 256;
 
 export const markText = (mark: CutLine): string => line('mark', mark).padEnd(MARK_BYTES - 1) + '\n';
 
-/** The later one of those that are whole; null: none is. */
+/** Returns the newest valid commit record, or null if no slot is valid. */
 export function readMarks(slots: readonly string[]): CutLine | null {
   let best: CutLine | null = null;
   for (const slot of slots) {

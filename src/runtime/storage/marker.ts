@@ -1,5 +1,5 @@
-// A third, tiny witness: that a run was begun here, and which. Kept in the Cache API, which the browser stores apart from IndexedDB and from
-// files, so that a store found empty can be told from one that was never used. Holds nothing of the run itself.
+// A small marker that records that a run was started, to distinguish a lost store from an unused store. It lives in the Cache API, which
+// the browser stores separately from IndexedDB and files, and holds only the session ID and title.
 import * as v from 'valibot';
 import { checkJson, titleSchema } from '../../core/trace/schema.ts';
 import { sessionSchema } from './stored.ts';
@@ -10,14 +10,14 @@ export interface Marked {
 }
 
 export interface Marker {
-  /** Null where nothing was marked, or the browser keeps no such thing. */
+  /** Returns null if there is no valid marker. */
   read(): Promise<Marked | null>;
   write(marked: Marked): Promise<void>;
 }
 
 const schema: v.GenericSchema<unknown, Marked> = v.strictObject({ session: sessionSchema, title: titleSchema });
 
-/** Null where the browser has no Cache API (a page that was not served securely). */
+/** Returns null if the Cache API is unavailable, as in an insecure context. */
 export function openMarker(name: string): Marker | null {
   if (typeof caches === 'undefined') return null;
   const key = `/${encodeURIComponent(name)}`;
@@ -32,7 +32,7 @@ export function openMarker(name: string): Marker | null {
   };
 }
 
-/** In memory, for tests. */
+/** Returns an in-memory marker for tests. */
 export function makeMemoryMarker(): Marker & { marked: Marked | null } {
   const marker: Marker & { marked: Marked | null } = {
     marked: null,

@@ -1,22 +1,22 @@
-// A run in this tab's memory, where there is no IndexedDB: the same plan of puts and deletes, on plain maps. Gone when the tab closes.
+// In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
 import type { Commit, Durable, Loaded, Progress, StoredRow, StoredRun } from './durable.ts';
 import { failure } from './failure.ts';
 import { makeLedger, planCommit, planReset, type Plan } from './ledger.ts';
 import { Assembly, type StoredEntry, type StoredText } from './stored.ts';
 
-/** What lies in it; open to tests, which damage it. */
+/** The database's contents, exposed so that tests can corrupt them. */
 export interface MemoryTables {
   readonly meta: Map<string, StoredText>;
-  /** By branch, in order. */
+  /** Journal entries in order, keyed by branch. */
   readonly journal: Map<number, StoredEntry[]>;
-  /** By node, in lsn order. */
+  /** Rows in LSN order, indexed by node. */
   readonly rows: StoredRow[][];
   owner: string;
 }
 
 export const makeTables = (): MemoryTables => ({ meta: new Map(), journal: new Map(), rows: [], owner: '' });
 
-/** `tables`: what an earlier one left, for tests; a ledger is made from it by `load`. */
+/** Tests pass existing `tables` to simulate reopening. `load` rebuilds the index from them. */
 export function makeMemoryDurable(tables: MemoryTables = makeTables()): Durable {
   const ledger = makeLedger();
   let token = '';

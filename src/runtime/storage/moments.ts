@@ -1,50 +1,49 @@
-// Moments of a run as they lie in a store: a table of their own, apart from the run, which follows from its journal without them. They only save
-// time: whatever is wrong with them, or with their table, loses nothing.
+// Persisted keyframes, stored separately from the run. They are only a cache: the journal can rebuild them, so losing or corrupting them
+// loses no data.
 import { openDB, type DBSchema } from 'idb';
 import type { EventNumber, Micros } from '../../base/units.ts';
 
-/** A moment of a branch. */
+/** A serialized simulation state at one event of a branch. */
 export interface SavedMoment {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
-  /** Which run, engine and form it is of: others are passed over. */
+  /** Identifies the run, engine and format. Keyframes with another stamp are ignored. */
   readonly stamp: string;
-  /** The inputs before it: where they are others, it is a moment of another past. */
+  /** Identifies the inputs before this keyframe. A mismatch means that the branch's history changed. */
   readonly inputs: string;
   readonly text: string;
 }
 
-/** What is known of a branch at its latest saved moment. */
+/** Serialized summary of a branch as of its latest persisted keyframe. */
 export interface SavedFacts {
   readonly branch: number;
   readonly event: EventNumber;
   readonly text: string;
 }
 
-/** One transaction. */
+/** The changes written to the keyframe table in one transaction. */
 export interface MomentChange {
   readonly moments: readonly SavedMoment[];
   readonly facts: readonly SavedFacts[];
   readonly gone: readonly Place[];
 }
 
-/** Where a moment is. */
 export type Place = readonly [branch: number, event: EventNumber];
 
-/** What a run is opened with. */
+/** The keyframe data loaded when a run is opened. */
 export interface LatestMoments {
   readonly facts: readonly SavedFacts[];
-  /** Those that the facts speak of. */
+  /** The keyframes that `facts` refer to. */
   readonly latest: readonly SavedMoment[];
-  /** All that are in the table. */
+  /** Keys of all keyframes in the table. */
   readonly places: readonly Place[];
 }
 
 /** Frozen engines use it too, so it may only be extended (src/runtime/engines/engine.ts). */
 export interface MomentTable {
   latest(): Promise<LatestMoments>;
-  /** Everything. The moments rise in each branch. */
+  /** Loads the whole table. Keyframes are in event order within each branch. */
   load(): Promise<{ readonly moments: readonly SavedMoment[]; readonly facts: readonly SavedFacts[] }>;
   write(change: MomentChange): Promise<void>;
   clear(): Promise<void>;
@@ -94,7 +93,7 @@ export async function openMomentTable(name: string): Promise<MomentTable> {
   };
 }
 
-/** In memory, for tests: open to them, which damage it. */
+/** In-memory keyframe table with its contents exposed so that tests can corrupt them. */
 export interface MemoryMoments extends MomentTable {
   readonly moments: Map<string, SavedMoment>;
   readonly facts: Map<number, SavedFacts>;

@@ -1,7 +1,7 @@
-// What a person is told about the stored run: what was lost, what was done about it, what follows. The only place that words it.
+// Text of all user-facing notices about storage loss and recovery.
 import { nameOf, type NodeId } from '../../base/units.ts';
 
-/** The worker sends it on to the page as it is. */
+/** A notice that the worker forwards to the page unchanged. */
 export interface StorageNotice {
   readonly id: string;
   readonly tone: 'info' | 'warning' | 'error';

@@ -1,5 +1,5 @@
-// Opening the store: the lock, both copies, the marker; then the plan of recover.ts carried out, with the caller's re-execution, until a run can be
-// resumed or there is none. What is whole is left alone, what is not is written anew, and everything that happened is said.
+// Opens a run's store: claims ownership, reads the database, backup journal and marker, and executes the recovery plan from recover.ts.
+// Damaged copies are rewritten, and every recovery step produces a notice.
 import type { Durable, StoredRun } from './durable.ts';
 import { toFailure } from './failure.ts';
 import type { Files } from './files.ts';
@@ -15,11 +15,11 @@ import { openSecondCopy, type SecondCopy } from './second-copy.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { Found, Opened, OpenOptions, Replay } from './store.ts';
 
-/** The platform, or what stands in for it in tests. */
+/** The storage backends of one run, provided by the browser or a test double. */
 export interface Platform {
   /** @throws StorageFailure */
   readonly durable: () => Promise<Durable>;
-  /** Null where there are no files. May throw. */
+  /** Returns null if no file system is available. May throw. */
   readonly files: () => Promise<Files | null>;
   readonly marker: Marker | null;
   /** May throw. */
@@ -27,7 +27,7 @@ export interface Platform {
   readonly tabs: Tabs;
 }
 
-/** What opens at the start. */
+/** The backends opened at startup and the data found in them. */
 interface Copies {
   durable: Durable;
   why: string | null;
@@ -36,7 +36,7 @@ interface Copies {
   readonly secondState: SecondState;
   readonly marked: Marked | null;
   readonly past: Past;
-  /** Null: another tab has the run. */
+  /** This tab's ownership token, or null if another tab owns the run. */
   readonly token: string | null;
 }
 
@@ -62,7 +62,7 @@ type Outcome =
   | { readonly act: 'nothing'; readonly notices: readonly StorageNotice[] }
   | (Extract<Settled, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
 
-// Each plan either comes off or names the next one, which trusts less; the last is to restart from the disks, or that nothing is left.
+// Each plan either succeeds or yields a fallback that trusts less data. The last resort is a restart from the disks, or no run at all.
 async function carryOut(first: Plan, replay: Replay, copies: Copies): Promise<Outcome> {
   const { past } = copies;
   let planned = first;
@@ -122,7 +122,7 @@ async function openFirst(platform: Platform, options: OpenOptions): Promise<Pick
   }
 }
 
-/** Whether the run is ours. A tab that is there keeps it, unless the person wants to go on here. */
+/** Tries to take ownership of the run. A live owner keeps it unless the user asked to take over. */
 async function claim(
   durable: Durable,
   tabs: Tabs,
@@ -136,7 +136,7 @@ async function claim(
     else if (await tabs.isThere(holder)) return false;
   }
   await durable.claim(token);
-  // It answers from now on, and not only when the run has been executed.
+  // Start answering other tabs immediately, because replaying the run may take a while.
   tabs.hold(token, () => Promise.resolve());
   return true;
 }
@@ -213,13 +213,13 @@ function partsOf(
   };
 }
 
-/** What is so as long as this tab is open. */
+/** Returns notices about conditions that last as long as this tab is open. */
 function standing({ why, secondState }: Copies): StorageNotice[] {
   if (why !== null) return [NOTICES.inMemory(why)];
   return secondState.kind === 'unavailable' ? [NOTICES.noSecond(secondState.why)] : [];
 }
 
-// The rebuilt run, in IndexedDB; where that fails, in memory, which is said.
+// Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
 async function write(store: KeptStore, run: StoredRun, notices: StorageNotice[]): Promise<void> {
   try {
     await store.place(run);

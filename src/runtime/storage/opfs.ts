@@ -1,8 +1,8 @@
-// The second copy's files in the origin-private file system, by synchronous access handles: a write is with the operating system when it
-// returns, a flush on the disk. Only a worker has them, and only on a page that was served securely (or from this machine).
+// Backup journal files in the origin private file system (OPFS). Synchronous access handles hand each write to the operating system before
+// returning. They exist only in workers in a secure context.
 import { makeMemoryFiles, type ByteFile, type Files } from './files.ts';
 
-/** What TypeScript's library for pages leaves out. */
+/** `FileSystemSyncAccessHandle`, which TypeScript's DOM library omits. */
 interface AccessHandle {
   getSize(): number;
   read(into: Uint8Array, options: { at: number }): number;
@@ -13,15 +13,15 @@ interface AccessHandle {
 }
 type Handle = FileSystemFileHandle & { createSyncAccessHandle(): Promise<AccessHandle> };
 
-/** A worker that was just ended may hold its files a moment longer. */
+/** A terminated worker may hold its file locks briefly, so opening is retried. */
 const TRIES = 15;
 const TRY_AGAIN_MS = 100;
 
-/** Null where the browser has no such files here. `folder`: one for each store. */
+/** Opens a store's own folder. Returns null if OPFS is unavailable. */
 export async function openOpfs(folder: string): Promise<Files | null> {
   if (typeof navigator === 'undefined' || typeof navigator.storage?.getDirectory !== 'function') return null;
   if (typeof FileSystemFileHandle === 'undefined' || !('createSyncAccessHandle' in FileSystemFileHandle.prototype)) return null;
-  // Safari refuses it in a private window.
+  // Safari rejects this in a private window.
   const root = await navigator.storage.getDirectory().catch(() => null);
   if (root === null) return null;
   const directory = await root.getDirectoryHandle(folder, { create: true });

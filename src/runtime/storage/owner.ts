@@ -1,32 +1,32 @@
-// One tab at a time changes a run. Who may is written in the run's own store, and every write checks it: so it holds on any server, and against a page
-// that comes back from the browser's cache. This file only asks politely: whether the tab that has the run is still there, and to give it up.
+// Messaging between tabs about run ownership: checks whether the owner is alive and asks it to release the run. The lock itself is a token
+// in the run's store that every write checks, so it works on any server and against pages restored from the back/forward cache.
 
-/** What tabs say to one another. */
+/** A message between tabs. Each field holds an ownership token. */
 type Word =
-  /** Is whoever holds this there? */
+  /** Liveness probe and its reply. */
   | { readonly ask: string }
   | { readonly here: string }
-  /** Give up what you hold. */
+  /** Request to release the run, and its acknowledgment. */
   | { readonly take: string }
   | { readonly given: string };
 
-/** How long a tab that is there may take to answer: it may be busy. */
+/** Time allowed for a live but busy tab to answer a probe. */
 const ANSWER_MILLIS = 400;
-/** It finishes a write first. */
+/** Time allowed for the owner to finish its current write and release the run. */
 const GIVE_MILLIS = 1_500;
 
 export interface Tabs {
-  /** Whether the tab that holds the token answers. */
+  /** Whether the tab that holds the token responds. */
   isThere(token: string): Promise<boolean>;
-  /** Asks it to give the run up. Resolves when it has, or does not answer. */
+  /** Asks the owner to release the run. Resolves when it does, or on timeout. */
   take(token: string): Promise<void>;
-  /** Answers for a token from now on. `give`: another tab wants the run. */
+  /** Starts answering probes for `token`. Calls `release` when another tab requests the run. */
   hold(token: string, give: () => Promise<void>): void;
 }
 
 export const newToken = (): string => [...crypto.getRandomValues(new Uint8Array(8))].map((b) => b.toString(16).padStart(2, '0')).join('');
 
-/** A browser without such channels: every other tab is taken for gone, and finds out at its next write. */
+/** Fallback without BroadcastChannel. Other tabs are assumed closed; a live owner finds out at its next write. */
 export const NOBODY: Tabs = { isThere: () => Promise.resolve(false), take: () => Promise.resolve(), hold: () => undefined };
 
 export function openTabs(name: string): Tabs {
@@ -35,7 +35,7 @@ export function openTabs(name: string): Tabs {
   try {
     channel = new BroadcastChannel(name);
   } catch {
-    return NOBODY; // refused by the browser's settings
+    return NOBODY; // Blocked by the browser's settings.
   }
   let held: { readonly token: string; readonly give: () => Promise<void> } | null = null;
   const answered = (question: Word, answer: string, millis: number): Promise<boolean> =>

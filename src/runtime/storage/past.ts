@@ -1,5 +1,5 @@
-// The past of a run, kept in moments: every so many events one is saved, so that the run is opened at the latest of them, and any moment is near one,
-// however long the run is. Of too many every other one goes; the journal never does, so that the whole run can always be executed again.
+// Persists keyframes at regular intervals, so that opening and seeking are fast however long the run is. When there are too many, every
+// other keyframe is dropped. The journal is always kept, so a full replay remains possible.
 import { digestValue, makeDigest, mixText, printDigest } from '../../base/digest.ts';
 import { readGraph, writeGraph } from '../../base/graph-text.ts';
 import type { EventNumber } from '../../base/units.ts';
@@ -15,7 +15,7 @@ import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { toFailure } from './failure.ts';
 import type { MomentChange, MomentTable, Place, SavedFacts, SavedMoment } from './moments.ts';
 
-/** Moments kept of one run at most, the latest of each branch aside. */
+/** Maximum persisted keyframes per run, excluding the latest of each branch. */
 const MOST = 256;
 const BYTES_OF_MOMENT = 100_000;
 
@@ -24,32 +24,32 @@ export class Past {
   private readonly most: number;
   private stamp = '';
   private latest: readonly SavedMoment[] = [];
-  /** Of the latest moment of each branch. */
+  /** Facts as of each branch's latest keyframe. */
   private readonly facts = new Map<number, SavedFacts>();
-  /** The other moments in the table. */
+  /** Keys of all keyframes except the latest of each branch. */
   private older: Place[] = [];
   private every = 1;
   private sum = new InputSum([]);
-  /** Something of it has been taken up. */
+  /** Whether the run was restored from a persisted keyframe. */
   isUsed = false;
-  /** Resolves when everything up to the tip is stored: a moment ahead of the run itself would be of no use. */
+  /** Resolves when the run is stored up to its tip. A keyframe ahead of the stored run would be useless. */
   stored: () => Promise<void> = () => Promise.resolve();
 
   private readonly mayWrite: boolean;
 
-  /** Null: nothing is kept. */
+  /** With a null `table`, nothing is persisted. */
   constructor(table: MomentTable | null, mayWrite = true, most = MOST) {
     this.table = table;
     this.mayWrite = mayWrite;
     this.most = most;
   }
 
-  /** How much lies in the table, about. */
+  /** Approximate size of the table. */
   get bytes(): number {
     return (this.older.length + this.facts.size) * BYTES_OF_MOMENT;
   }
 
-  /** Reads what was kept of the session's run. Never rejects: without it, the run is executed from its beginning. */
+  /** Loads the latest keyframes of a session. Never rejects: without keyframes, the run replays from the start. */
   async open(session: string): Promise<void> {
     this.forget(session);
     try {
@@ -63,7 +63,7 @@ export class Past {
     }
   }
 
-  /** From now on moments are of this session's run, of which none is kept yet. */
+  /** Clears the table and starts persisting keyframes for a new session. */
   begin(session: string): void {
     this.forget(session);
     if (this.mayWrite) this.table?.clear().catch((thrown: unknown) => this.passOver(thrown));
@@ -77,7 +77,7 @@ export class Past {
     this.every = 1;
   }
 
-  /** What is known of the run: of each branch its latest moment, if it has the inputs before it and is not beyond its tip. */
+  /** Returns each branch's latest keyframe, provided that its inputs match the journal and it is not beyond the tip. */
   known(run: Run): KnownRun {
     const known = new Map<number, KnownBranch>();
     for (const { id, tip } of run.branches) {
@@ -91,7 +91,7 @@ export class Past {
     return known;
   }
 
-  /** The earlier moments of the run that was opened. They are most of what is kept, and nobody needs them to see where it stands. */
+  /** Loads the older keyframes into the timeline. This is deferred because they are most of the data and are not needed to show the tip. */
   async recall(t: Timeline): Promise<void> {
     if (!this.isUsed || this.older.length === 0) return;
     const { stamp } = this;
@@ -107,7 +107,7 @@ export class Past {
     }
   }
 
-  /** Saves the moment at the tip of a branch. `seen`: what its observer has seen. Resolves when it is written, or could not be. */
+  /** Persists a keyframe at a branch's tip, with the observer's state `observerState`. Resolves even if the write fails. */
   async keep(t: Timeline, branch: Branch, seen: unknown): Promise<void> {
     const { id, journal, tipEvent } = branch;
     const before = this.facts.get(id)?.event;
@@ -120,7 +120,7 @@ export class Past {
     await this.write({ moments: [moment], facts: [facts], gone });
   }
 
-  /** Bookmarks have come or gone: the times of their moments are kept, which could otherwise only be had by executing the run. */
+  /** Persists the times of bookmarks after they change. Otherwise finding them would require a replay. */
   async keepBookmarks(t: Timeline): Promise<void> {
     if (this.table === null || !this.mayWrite) return;
     const changed: SavedFacts[] = [];
@@ -135,7 +135,7 @@ export class Past {
     await this.write({ moments: [], facts: changed, gone: [] });
   }
 
-  /** The same for every branch, and the moments that the timeline has of its past: of a run that came from elsewhere. */
+  /** Persists the tips and earlier keyframes of all branches. Used for an imported run. */
   async keepWhole(t: Timeline, seen: (branch: Branch) => unknown): Promise<void> {
     if (this.table === null || !this.mayWrite) return;
     for (const branch of t.branches.all()) {
@@ -163,7 +163,7 @@ export class Past {
     }
   }
 
-  /** Nothing is known any more: what was kept did not lead to what is stored. */
+  /** Discards the loaded keyframes because replaying from them did not reproduce the stored rows. */
   doubt(): void {
     this.latest = [];
     this.facts.clear();
@@ -174,8 +174,8 @@ export class Past {
     this.table?.close();
   }
 
-  // A moment is no longer the latest of its branch. They lie evenly: of too many every other one goes, and later ones are kept as far apart. One at an odd
-  // event, where a branch was left, stays until then.
+  // Moves a keyframe that is not the latest of its branch to `older`, and returns the keys to delete. On overflow the interval doubles,
+  // which keeps the spacing even. An off-interval keyframe at a former tip stays until then.
   private leave(place: Place): readonly Place[] {
     if (this.every > 1 && place[1] % this.every !== 0) return [place];
     this.older.push(place);
@@ -198,7 +198,7 @@ const keyframeOf = ({ event, at, text }: SavedMoment): Keyframe => ({ event, at,
 
 const savedFacts = (branch: number, facts: BranchFacts): SavedFacts => ({ branch, event: facts.event, text: writeGraph(facts, {}) });
 
-/** What tells inputs from others, as far as it has been taken. Inputs are only added to a journal, never changed. */
+/** Incremental digest of a journal's inputs. Relies on the journal being append-only. */
 class InputSum {
   readonly journal: readonly JournalEntry[];
   private count = 0;
@@ -208,7 +208,7 @@ class InputSum {
     this.journal = journal;
   }
 
-  /** Of the inputs before the event, which must not be before the last one asked for. */
+  /** Returns the digest of the inputs before `event`, which must not decrease between calls. */
   before(event: EventNumber): string {
     for (; this.count < this.journal.length && this.journal[this.count]!.event < event; this.count++)
       mixText(this.digest, JSON.stringify(this.journal[this.count]));

@@ -1,5 +1,4 @@
-// The rule of what is done with what is found, as tables: what IndexedDB has, what the second copy has, what the marker says → which plan, and
-// which sentences. No store and no execution: both are pure functions.
+// Table tests that map the state of IndexedDB, the backup journal and the marker to a recovery plan and its notices.
 import { describe, expect, it } from 'vitest';
 import { commitOf, crashAt, sampleRun } from './testing/contract-parts.ts';
 import type { Loaded, StoredRun } from './durable.ts';
@@ -166,7 +165,7 @@ const TABLE: readonly Row[] = [
   },
 ];
 
-describe('what is planned', () => {
+describe('recovery planning', () => {
   for (const row of TABLE)
     it(row.name, () => {
       const planned = plan({ first: row.first, second: row.second, marker: row.marker ?? null });
@@ -175,7 +174,7 @@ describe('what is planned', () => {
       if (row.session !== undefined && 'session' in planned) expect(planned.session).toBe(row.session);
     });
 
-  it('a rebuilding goes to the last acknowledged cut, and counts on above both copies', () => {
+  it('rebuilds to the last acknowledged commit and continues counting above both copies', () => {
     const planned = plan({ first: first(), second: second(14, { cut: { branch: 0, event: 33, at: 330 } }), marker: null });
     expect(planned).toMatchObject({
       act: 'rebuild',
@@ -185,7 +184,7 @@ describe('what is planned', () => {
     });
   });
 
-  it('never gives an input away that only the second copy has, once IndexedDB is lost', () => {
+  it('keeps an input that only the backup journal has when IndexedDB is lost', () => {
     const found = second(10);
     if (found.kind === 'run')
       applyChange(found.found.copy, {
@@ -207,8 +206,8 @@ const disks = sampleRun().disks;
 const cut = sampleRun().cut;
 const others = [disks[0]!, disks[1]!.slice(0, 2), disks[2]!];
 
-describe('what comes of the re-execution', () => {
-  it('equal disks: the run goes on, nothing is written', () => {
+describe('replay evaluation', () => {
+  it('resumes without writing when the disks match', () => {
     expect(settle(compare([]), { ok: true, cut, disks })).toMatchObject({
       act: 'resume',
       write: false,
@@ -217,24 +216,24 @@ describe('what comes of the re-execution', () => {
     });
   });
 
-  it('a damaged node gets its rows back to the byte, and the person is told', () => {
+  it("restores a damaged node's rows exactly and notifies the user", () => {
     const settled = settle(compare([1]), { ok: true, cut, disks: others });
     expect(settled).toMatchObject({ act: 'resume', write: true, run: { disks: others } });
     expect(settled.act === 'resume' && settled.notices.map((n) => n.title)).toEqual(['n2: stored rows rebuilt']);
   });
 
-  it('whole rows that differ count more than the re-execution: the nodes restart from them', () => {
+  it('restarts from the stored rows when intact rows differ from the replay', () => {
     const settled = settle(compare([]), { ok: true, cut, disks: others });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [], from: { disks } } });
     expect(settled.act === 'instead' && settled.plan.notices[0]?.text).toContain('does not give the rows that n2 had stored');
   });
 
-  it('a run that cannot be executed restarts from its disks', () => {
+  it('restarts from the disks when the replay fails', () => {
     const settled = settle(compare([2]), { ok: false, why: 'Event 7 failed.' });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [2] } });
   });
 
-  it('where the second copy cannot be executed, what IndexedDB has is tried, and then nothing', () => {
+  it('falls back to IndexedDB, then to no run, when the backup journal cannot be replayed', () => {
     const rebuild = (found: FirstFound): Plan => plan({ first: found, second: second(20), marker: null });
     const failed = { ok: false, why: 'Event 7 failed.' } as const;
     const behind = rebuild(first());
@@ -250,8 +249,8 @@ describe('what comes of the re-execution', () => {
   });
 });
 
-describe('[D7] [D8] restart from disks alone', () => {
-  it('a disk that is not whole is empty from then on, never new; a torn tail is cut', () => {
+describe('[D7] [D8] restart from disks only', () => {
+  it('empties a damaged disk without treating it as new, and truncates a torn tail', () => {
     const torn = { ...disks[1]![2]!, flaw: 'torn' as const };
     const from = sampleRun({ disks: [disks[0]!, [...disks[1]!.slice(0, 2), torn], disks[2]!] });
     const { run, lostDisks } = restartFromDisks({ act: 'restart', from, damaged: [0], notices: [] });

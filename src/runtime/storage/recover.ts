@@ -1,5 +1,5 @@
-// What to do with what was found at the start: in IndexedDB, in the second copy, at the marker. Pure: `plan` chooses what is re-executed and how
-// far, `settle` judges what came of it. An emptied store is never taken for a new node: what cannot be had again is said, and D8 holds.
+// Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the marker. `planRecovery` chooses what to replay,
+// and `evaluateReplay` checks the result. An emptied disk is never treated as a new node (D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/units.ts';
 import { aboutOf, intoNotes } from '../../core/history/about.ts';
 import type { Run } from '../../core/history/run.ts';
@@ -13,9 +13,9 @@ import { tipsReach } from './stored.ts';
 
 export type FirstFound =
   | { readonly kind: 'nothing' }
-  /** There is no IndexedDB, or it does not open. */
+  /** IndexedDB is missing or fails to open. */
   | { readonly kind: 'unavailable'; readonly why: string }
-  /** Something is stored, but not even what a run it is can be read. */
+  /** The store has data, but the run's header is unreadable. */
   | { readonly kind: 'unreadable'; readonly why: string }
   | { readonly kind: 'run'; readonly loaded: Loaded };
 
@@ -30,32 +30,32 @@ export interface Findings {
   readonly marker: Marked | null;
 }
 
-/** The run and the moment to re-execute it to. */
+/** The run to replay and the point to replay it to. */
 interface Target {
   readonly session: string;
   readonly run: Run;
   readonly cut: Cut;
-  /** What both copies are to say from now on. */
+  /** Commit counts to write to both copies. */
   readonly progress: Progress;
 }
 
 export type Plan =
   | { readonly act: 'nothing'; readonly notices: readonly StorageNotice[] }
-  /** Re-execute and compare with the rows that were found; nodes in `damaged` are known not to be whole. */
+  /** Replay and compare with the stored rows. Nodes in `damaged` are expected to differ. */
   | ({
       readonly act: 'compare';
       readonly rows: StoredRun['disks'];
       readonly damaged: readonly number[];
-      /** IndexedDB is to be written anew even where the rows fit. */
+      /** Rewrite IndexedDB even if the rows match. */
       readonly write: boolean;
       readonly notices: readonly StorageNotice[];
     } & Target)
-  /** Re-execute: there are no rows to compare with. `otherwise`: what to do if that is not possible. */
+  /** Replay without stored rows to compare with. `otherwise` is the fallback if the replay fails. */
   | ({ readonly act: 'rebuild'; readonly notices: readonly StorageNotice[]; readonly otherwise: Plan } & Target)
-  /** The journal is gone, the rows are there: every node restarts from its stored disk alone. */
+  /** The journal is lost but the rows remain, so each node restarts from its stored disk. */
   | { readonly act: 'restart'; readonly from: StoredRun; readonly damaged: readonly number[]; readonly notices: readonly StorageNotice[] };
 
-/** Chooses by session (the later one counts), then by the commits that were acknowledged. */
+/** Chooses the copy with the later session, and then the copy with more acknowledged commits. */
 export function plan(findings: Findings): Plan {
   const { marker } = findings;
   const chosen = choose(findings);
@@ -76,13 +76,13 @@ function choose({ first, second, marker }: Findings): Plan {
   };
 }
 
-/** IndexedDB has lost something that the second copy has: a later run, or commits that were acknowledged. */
+/** Whether the backup journal has a later run or acknowledged commits that IndexedDB lacks. */
 export function isBehind({ run, progress }: Loaded, found: SecondFound): boolean {
   const { session } = found.copy.head;
   return session === run.session ? progress.commits < reach(found) : session > run.session;
 }
 
-/** Up to which commit the second copy can bring the run back. */
+/** Returns the number of commits that the backup journal can restore. */
 const reach = ({ whole, acknowledged, copy }: SecondFound): number =>
   whole ? acknowledged.commits : Math.min(acknowledged.commits, copy.progress.commits);
 
@@ -103,7 +103,7 @@ function keepFirst(loaded: Loaded, second: SecondState): Plan {
     else if (same && !found.whole) notices.push(NOTICES.secondDamaged(found.damage));
     return { act: 'compare', run: runOf(run), ...base, write: !aboutWhole, notices };
   }
-  // The rows are IndexedDB's, the journal is the second copy's.
+  // Combine the rows from IndexedDB with the journal from the backup.
   if (same && found.whole && found.copy.progress.changes >= progress.changes && found.copy.branches.some((b) => b.id === run.cut.branch))
     return {
       act: 'compare',
@@ -144,13 +144,13 @@ function rebuiltNotice(title: string, first: FirstFound): StorageNotice {
   return first.kind === 'nothing' ? NOTICES.rebuiltFromNothing(title) : NOTICES.rebuiltFromBehind(title);
 }
 
-/** The disks of the run at the plan's cut, or why it could not be executed that far. */
+/** The disks after replaying to the plan's commit point, or the reason why the replay failed. */
 export type ReplayOutcome =
   | { readonly ok: true; readonly cut: Cut; readonly disks: StoredRun['disks'] }
   | { readonly ok: false; readonly why: string };
 
 export type Settled =
-  /** Resume `run`. `write`: IndexedDB is written anew from it. */
+  /** Resume `run`. If `write` is set, rewrite IndexedDB from it. */
   | {
       readonly act: 'resume';
       readonly run: StoredRun;
@@ -158,10 +158,10 @@ export type Settled =
       readonly write: boolean;
       readonly notices: readonly StorageNotice[];
     }
-  /** What was planned is not possible: do this instead. */
+  /** The plan failed; try this fallback plan. */
   | { readonly act: 'instead'; readonly plan: Plan };
 
-/** Judges a re-execution. */
+/** Decides from a replay's result whether to resume the run or fall back to another plan. */
 export function settle(planned: Extract<Plan, { act: 'compare' | 'rebuild' }>, replayed: ReplayOutcome): Settled {
   if (planned.act === 'rebuild') return settleRebuild(planned, replayed);
   const { damaged, rows } = planned;
@@ -193,7 +193,7 @@ function restartInstead(planned: Extract<Plan, { act: 'compare' }>, why: Storage
   return { act: 'instead', plan: { act: 'restart', from, damaged: planned.damaged, notices: [...planned.notices, why] } };
 }
 
-/** A new run in which every node recovers from its stored disk alone; a disk that is not whole is empty, so that its node never votes (D7, D8). */
+/** Builds a new run in which each node recovers from its stored disk. A damaged disk is emptied so that its node never votes (D7, D8). */
 export function restartFromDisks(planned: Extract<Plan, { act: 'restart' }>): {
   readonly run: Omit<StoredRun, 'session' | 'disks'>;
   readonly lostDisks: readonly NodeId[];

@@ -1,5 +1,5 @@
-// A disk's row as it is stored: one canonical text, with a checksum over it and its place. Equal records have equal texts, whatever the
-// order of their fields, so that disks are compared as texts. Reading never repairs: what does not fit is damage, in words.
+// Stored form of a disk row: canonical JSON plus a checksum over the text and its position. Equal records have equal text regardless of
+// field order, so disks can be compared as text. Decoding reports damage and never repairs it.
 import { assertNever } from '../../base/assert.ts';
 import { digestText, printDigest } from '../../base/digest.ts';
 import type { Lsn } from '../../base/units.ts';
@@ -11,26 +11,26 @@ import type { DiskRow } from '../../core/sim/inputs.ts';
 import { checkJson, recordSchema } from '../../core/trace/schema.ts';
 import type { StoredRow } from './durable.ts';
 
-/** The checksum of a text at its place, 14 hexadecimal digits. */
+/** Returns the checksum of a text and its position, as 14 hexadecimal digits. */
 export const sumOf = (place: string, text: string): string => printDigest(digestText(`${place} ${text}`));
 
-/** The record, and its flaw behind it: `{"type":"promise",…}` or `{"type":"vote",…} torn`. */
+/** Serializes a row's record followed by its flaw, if any: `{"type":"promise",…}` or `{"type":"vote",…} torn`. */
 export const rowText = (row: DiskRow): string => JSON.stringify(canonical(row.record)) + (row.flaw === undefined ? '' : ` ${row.flaw}`);
 
-/** `node` is 0-based, as everywhere in the store. */
+/** Encodes a row for storage. `node` is zero-based, as everywhere in the store. */
 export function storeRow(node: number, after: Lsn, row: DiskRow): StoredRow {
   const text = rowText(row);
   return { node, lsn: row.lsn, after, text, sum: sumOf(rowPlace(node, row.lsn, after), text) };
 }
 
-/** A row that cannot be read keeps its place in the log, so that D7 sees it; what stands there raises nothing and votes for nothing. */
+/** Placeholder that keeps an unreadable row's position in the log for D7. Its record has no effect on promises or votes. */
 export const unreadableRow = (lsn: Lsn): DiskRow => ({
   lsn,
   record: { type: 'promise', ballot: NO_BALLOT, commitIndex: 0 },
   flaw: 'damaged',
 });
 
-/** A stored row checked: checksum, then form. `why` says what is wrong with it, or is null. */
+/** Decodes a stored row, validating the checksum and then the schema. `why` describes the damage, or is null. */
 export function readRow(stored: StoredRow): { readonly row: DiskRow; readonly why: string | null } {
   const { node, lsn, after, text, sum } = stored;
   const bad = (why: string) => ({ row: unreadableRow(lsn), why: `n${node + 1}’s record ${lsn} ${why}` });

@@ -33,13 +33,13 @@ type RunRecord = v.InferOutput<typeof recordSchema>;
 
 export interface ExportedRuns {
   readonly records: readonly unknown[];
-  /** One sentence for each run that is missing from `records`. */
+  /** One message for each run that could not be exported. */
   readonly problems: readonly string[];
 }
 
 export interface ImportedRuns {
   readonly added: number;
-  /** One sentence for each record that was not imported. */
+  /** One message for each record that was not imported. */
   readonly problems: readonly string[];
 }
 

@@ -6,11 +6,11 @@ import { isBehind } from './recover.ts';
 import { openSecondCopy } from './second-copy.ts';
 import { tipsReach } from './stored.ts';
 
-/** Everything that defines a run. The nodes' disks follow from it by replay. */
+/** Everything that defines a run. The nodes' disks can be rebuilt from it by replay. */
 export type RunContent = Omit<StoredRun, 'disks' | 'damage' | 'needsReplay'>;
 
 /**
- * The run from the more recent of its two copies, or null if the store is empty. Closes `durable`.
+ * Reads the run from the database or the backup journal, whichever is newer. Returns null if the store is empty. Closes the database.
  * @throws if neither copy is complete
  */
 export async function readRunContent(durable: Durable | null, files: Files | null): Promise<RunContent | null> {

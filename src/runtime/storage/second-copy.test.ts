@@ -1,4 +1,4 @@
-// The second copy's files: what is found after appends that were torn, bytes that were changed, and kills between any two writes.
+// Tests the backup journal against torn appends, corrupted bytes and crashes between any two writes.
 import { describe, expect, it } from 'vitest';
 import { commitOf, crashAt, sampleRun } from './testing/contract-parts.ts';
 import type { ByteFile, Files } from './files.ts';
@@ -31,12 +31,12 @@ function current(files: MemoryFiles): string {
   return (files.bytes.get('journal-a')!.length > 0 ? 'journal-a' : 'journal-b') as string;
 }
 
-describe('the second copy', () => {
-  it('is nothing where nothing was begun', async () => {
+describe('backup journal', () => {
+  it('finds nothing in new files', async () => {
     expect((await openSecondCopy(makeMemoryFiles())).found).toBeNull();
   });
 
-  it('holds what was begun, appended and marked', async () => {
+  it('reads back the base, the appended changes and the last commit', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     input(copy, 1, 1, 20);
@@ -49,7 +49,7 @@ describe('the second copy', () => {
     expect(f.copy.head.header).toEqual(sampleRun().header);
   });
 
-  it('keeps branches, drops entries, and takes a change back', async () => {
+  it('stores branches, drops entries and retracts a change', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     const main = sampleRun().branches[0]!;
@@ -65,7 +65,7 @@ describe('the second copy', () => {
     expect([events(f), f.copy.branches.length, f.whole]).toEqual([[9], 2, true]);
   });
 
-  it('an input is on the disk before it takes effect, and so is a new run: a cut of the machine’s power leaves them', async () => {
+  it('flushes a new run and each input, so they survive a power failure', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     copy.append(commitOf({ journal: [{ branch: 0, entry: crashAt(20) }], cut: cutAt(20) }), at(1, 1));
@@ -75,7 +75,7 @@ describe('the second copy', () => {
     expect([events(f), f.whole, f.copy.head.title]).toEqual([[7, 20], true, sampleRun().title]);
   });
 
-  it('marks are flushed in a while: a power cut takes back a bounded number of them', async () => {
+  it('loses a bounded number of commit records in a power failure', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     for (let n = 1; n <= 1_000; n++) copy.mark(cutAt(20 + n), at(n, 0));
@@ -85,7 +85,7 @@ describe('the second copy', () => {
     expect(commits).toBeGreaterThan(1_000 - 300);
   });
 
-  it('a torn append takes nothing with it: any cut of the last line leaves all before it', async () => {
+  it('keeps all earlier lines when the last line is torn at any byte', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     input(copy, 1, 1, 20);
@@ -99,7 +99,7 @@ describe('the second copy', () => {
     }
   });
 
-  it('an end that is missing although it was acknowledged is noticed', async () => {
+  it('detects that acknowledged changes are missing', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     input(copy, 1, 1, 20);
@@ -115,7 +115,7 @@ describe('the second copy', () => {
     ]);
   });
 
-  it('a line that was changed ends what can be used, and is named', async () => {
+  it('stops at a corrupt line and reports it', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     input(copy, 1, 1, 20);
@@ -130,7 +130,7 @@ describe('the second copy', () => {
     expect(f.damage[0]).toContain('does not fit its checksum');
   });
 
-  it('without its mark it knows its lines, and claims no more than they show', async () => {
+  it('infers the acknowledged commits from its lines when the commit record is missing', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     input(copy, 5, 1, 20);
@@ -139,7 +139,7 @@ describe('the second copy', () => {
     expect([f.whole, f.acknowledged.commits, f.cut]).toEqual([true, 4, cutAt(20)]);
   });
 
-  it('half a mark leaves the one before it', async () => {
+  it('falls back to the previous commit record when the latest is torn', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     copy.mark(cutAt(25), at(1, 0));
@@ -150,7 +150,7 @@ describe('the second copy', () => {
     expect((await found(files)).cut).toEqual(cutAt(25));
   });
 
-  it('grows no further than it must, and is the same after a new base', async () => {
+  it('compacts into a new base without losing entries', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     let largest = 0;
@@ -165,7 +165,7 @@ describe('the second copy', () => {
     expect(largest).toBeLessThan(files.bytes.get(current(files))!.length * 2 + 1_100_000);
   });
 
-  it('is killed between any two writes of a new base, and is whole', async () => {
+  it('stays intact when killed between any two writes of a new base', async () => {
     for (let writes = 0; writes < 12; writes++) {
       const files = makeMemoryFiles();
       const copy = await begun(files);
@@ -184,7 +184,7 @@ describe('the second copy', () => {
     }
   });
 
-  it('abandoned, it is empty and never taken for the run', async () => {
+  it('is empty after it is abandoned', async () => {
     const files = makeMemoryFiles();
     const copy = await begun(files);
     copy.abandon();

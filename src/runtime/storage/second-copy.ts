@@ -1,6 +1,6 @@
-// The second copy of a run: header, journal, branches and what is written about it in files outside IndexedDB, each change appended and flushed before it takes effect,
-// with a mark of the last commit that was acknowledged. Two files by turns: a new base is whole before the old one is emptied, so that no
-// moment of a kill leaves less than one whole copy. Decides nothing about losses: it says what it has.
+// The backup journal: a copy of a run's header, journal, branches and metadata in files outside IndexedDB. Each change is appended and
+// flushed before it takes effect, and a separate file records the last acknowledged commit.
+// Two journal files alternate. A new base is complete before the old file is emptied, so a crash always leaves one intact copy.
 import { assert } from '../../base/assert.ts';
 import type { Commit, Cut, Progress, StoredRun } from './durable.ts';
 import type { ByteFile, Files } from './files.ts';
@@ -19,59 +19,59 @@ import {
   type ReadFile,
 } from './lines.ts';
 
-/** What was found. */
+/** The result of reading the backup journal. */
 export interface SecondFound {
   readonly copy: JournalCopy;
-  /** The last commit that was acknowledged, as far as is known. */
+  /** Counts of the last commit known to have been acknowledged. */
   readonly acknowledged: Progress;
-  /** The journal has everything that was acknowledged. */
+  /** Whether the journal contains every acknowledged change. */
   readonly whole: boolean;
-  /** The cut of `acknowledged` where whole; otherwise that of the last moment up to which nothing is missing. */
+  /** The last acknowledged commit point if the journal is complete; otherwise the last point before any missing change. */
   readonly cut: Cut;
   readonly damage: readonly string[];
 }
 
 export interface SecondCopy {
-  /** What the files held when they were opened. */
+  /** Contents of the files when they were opened. */
   readonly found: SecondFound | null;
-  /** Replaces everything. */
+  /** Replaces the contents with this run. */
   begin(run: StoredRun, progress: Progress): void;
-  /** A change of the journal or of the branches, before it takes effect. Returns when it is on the disk. */
+  /** Appends and flushes a change. Call before the change takes effect. */
   append(commit: Commit, progress: Progress): void;
-  /** The commit of the last `append` failed elsewhere and does not take effect: as if it had not been appended. */
+  /** Undoes the last `append` after its commit failed in the database. */
   retract(): void;
-  /** The commit has been acknowledged. With the operating system at once (a killed browser cannot take it back), on the disk in a while. */
+  /** Records an acknowledged commit. The write survives a browser crash immediately but is flushed to disk only periodically. */
   mark(cut: Cut, progress: Progress): void;
-  /** It can no longer be kept: emptied, so that it is never taken for the run, and closed. Never throws. */
+  /** Empties and closes the files so that a stale backup is never used. Never throws. */
   abandon(): void;
   close(): void;
 }
 
-/** The journal's two files, by turns. */
+/** The two journal files, used alternately. */
 export const COPIES = ['journal-a', 'journal-b'] as const;
 export const FILES = [...COPIES, 'mark'] as const;
-/** A file that has grown by this much since its base, and to twice its base, gets a new base. */
+/** A file is compacted when it exceeds twice its base size plus this many bytes. */
 const GROWTH = 1_000_000;
-/** Marks are flushed at the latest after this many. */
+/** Maximum number of commit records written between flushes. */
 const MARKS_A_FLUSH = 256;
 
 interface Open {
   readonly journals: readonly [ByteFile, ByteFile];
   readonly mark: ByteFile;
-  /** Which of the two is current. */
+  /** Index of the current journal file. */
   turn: 0 | 1;
   generation: number;
   lines: number;
   size: number;
   baseSize: number;
-  /** The current state, for the next base. */
+  /** Current contents, from which the next base is written. */
   copy: JournalCopy | null;
   unflushedMarks: number;
-  /** As it was before the last append, until that is acknowledged. */
+  /** State before the last append, kept until that commit is acknowledged. */
   before: { readonly size: number; readonly copy: JournalCopy } | null;
 }
 
-/** Opens the files. Throws what the platform throws. */
+/** Opens and reads the backup files. Platform errors propagate. */
 export async function openSecondCopy(files: Files): Promise<SecondCopy> {
   const opened: ByteFile[] = [];
   try {
@@ -112,7 +112,7 @@ export async function openSecondCopy(files: Files): Promise<SecondCopy> {
   };
 }
 
-// The mark says how many changes were acknowledged; if the lines hold fewer, some are missing.
+// If the commit record counts more changes than the journal file has, some are missing.
 function judge(read: ReadFile, mark: CutLine | null): SecondFound {
   const { copy, damage } = read;
   const own = mark !== null && mark.session === copy.head.session ? mark : null;
@@ -122,7 +122,7 @@ function judge(read: ReadFile, mark: CutLine | null): SecondFound {
   const branchIsThere = own !== null && copy.branches.some((b) => b.id === own.cut.branch);
   const whole = damage === null && !missing;
   const cut = whole && branchIsThere ? own.cut : copy.cut;
-  // Without its mark, the last line's commit may not have been acknowledged; the one before it was.
+  // Without a commit record, only the commit before the last line is known to have been acknowledged.
   const acknowledged = own?.progress ?? { ...copy.progress, commits: Math.max(0, copy.progress.commits - 1) };
   return { copy, acknowledged, whole, cut, damage: sentences };
 }
@@ -162,7 +162,7 @@ function append(open: Open, commit: Commit, progress: Progress): void {
   applyChange(copy, change);
 }
 
-// Entries are shared; only the lists that the change touches are copied.
+// Copies only the entry lists that the change affects. The entries themselves are shared.
 function snapshot(copy: JournalCopy, change: ChangeLine): JournalCopy {
   const touched = new Set(change.drop.length + change.branches.length > 0 ? copy.journal.keys() : change.journal.map((j) => j.branch));
   const journal = new Map([...copy.journal].map(([branch, own]) => [branch, touched.has(branch) ? own.slice() : own]));
@@ -193,7 +193,7 @@ function writeMark(open: Open, cut: Cut, progress: Progress): void {
   open.unflushedMarks = 0;
 }
 
-// The file may be gone already, which is as good as empty.
+// Errors are ignored because the file may already be gone.
 function empty(file: ByteFile): void {
   attempt(() => file.truncate(0));
   attempt(() => file.flush());

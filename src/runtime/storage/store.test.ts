@@ -1,5 +1,5 @@
-// The store as a whole, with a real world on top: what is found again after what a browser, a kill or a person did to it in between. The database
-// is a stand-in, the files are in memory; e2e/ does the same to a real browser.
+// Integration tests of the store with a real world: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and in-memory
+// files; e2e/ repeats this in a real browser.
 import { onlyTitle } from '../../core/history/about.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
@@ -56,7 +56,7 @@ function makeMachine(): Machine {
   return own;
 }
 
-/** A run with inputs of several kinds in it; the program is then gone, without any goodbye. */
+/** Executes a run with several kinds of inputs and closes its store. */
 async function worked(events = 500): Promise<Lab> {
   const lab = await machine.start();
   await lab.run(events);
@@ -72,7 +72,7 @@ async function worked(events = 500): Promise<Lab> {
 
 const texts = (lab: Lab): readonly string[][] => durableRows(lab.world).map((rows) => rows.map(rowText));
 
-/** The lab is where the other one was, or further on the same way, and its store equals its disks. */
+/** Asserts that `lab` continues the same run as `before` and that its stored rows match its disks. */
 async function sameRun(lab: Lab, before: Lab): Promise<void> {
   expect(lab.journal).toEqual(before.journal);
   const there = Math.max(lab.world.events, before.world.events);
@@ -90,8 +90,8 @@ async function equalsItsStore(lab: Lab): Promise<void> {
 
 const ids = (lab: Lab): readonly string[] => lab.found.notices.map((n) => n.id);
 
-describe('a run that was left', () => {
-  it('is found as it was: nothing to say, nothing to rebuild', async () => {
+describe('reopening a run', () => {
+  it('resumes without notices or a rebuild', async () => {
     const before = await worked();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [], lostDisks: [] });
@@ -100,7 +100,7 @@ describe('a run that was left', () => {
     await equalsItsStore(await restarted(after));
   });
 
-  it('is found after each of many kills, at any event', async () => {
+  it('resumes after repeated restarts at arbitrary events', async () => {
     const lab = await machine.start();
     let current = lab;
     for (let kill = 0; kill < 12; kill++) {
@@ -119,8 +119,8 @@ describe('a run that was left', () => {
   };
 });
 
-describe('what was lost is put right', () => {
-  it('IndexedDB is empty: executed again from the second copy, to the byte', async () => {
+describe('recovery from data loss', () => {
+  it('rebuilds the run exactly from the backup journal when IndexedDB is empty', async () => {
     const before = await worked();
     await deleteDatabase({ name });
     const after = await machine.start();
@@ -133,7 +133,7 @@ describe('what was lost is put right', () => {
     await sameRun(again, before);
   });
 
-  it('IndexedDB went back to an earlier moment', async () => {
+  it('rebuilds the run when IndexedDB reverted to an earlier state', async () => {
     const lab = await machine.start();
     await lab.run(800);
     await lab.store.close();
@@ -157,7 +157,7 @@ describe('what was lost is put right', () => {
     ['a row in the middle is deleted', () => deleteRowsOf({ name, node: 1, from: 5, only: 1 })],
     ['the last rows are deleted', () => deleteRowsOf({ name, node: 1, from: 9 })],
     ['a row is corrupted', () => corruptRow({ name, node: 1, nth: 4 })],
-  ])('%s: rebuilt by re-execution, and the node is named', async (_, tamper) => {
+  ])('rebuilds by replay and names the node when %s', async (_, tamper) => {
     const before = await worked();
     await tamper();
     const after = await machine.start();
@@ -166,7 +166,7 @@ describe('what was lost is put right', () => {
     await sameRun(after, before);
   });
 
-  it('the second copy is gone: written anew, and good for the next loss', async () => {
+  it('rewrites a missing backup journal so that it covers the next loss', async () => {
     const before = await worked();
     machine.files.bytes.clear();
     const after = await machine.start();
@@ -178,7 +178,7 @@ describe('what was lost is put right', () => {
     await sameRun(again, before);
   });
 
-  it('the second copy lost its end, IndexedDB is whole', async () => {
+  it('rewrites a truncated backup journal when IndexedDB is intact', async () => {
     const before = await worked();
     for (const file of ['journal-a', 'journal-b']) machine.files.bytes.set(file, machine.files.bytes.get(file)!.slice(0, -40));
     const after = await machine.start();
@@ -186,7 +186,7 @@ describe('what was lost is put right', () => {
     await sameRun(after, before);
   });
 
-  it('the journal in IndexedDB is damaged: taken from the second copy', async () => {
+  it('restores a damaged IndexedDB journal from the backup journal', async () => {
     const before = await worked();
     await putRaw({ name, table: 'journal', key: [0, 1] });
     const after = await machine.start();
@@ -195,7 +195,7 @@ describe('what was lost is put right', () => {
     await sameRun(after, before);
   });
 
-  it('everything is gone but the marker: said, and no run is pretended', async () => {
+  it('reports the loss when only the marker remains', async () => {
     await worked();
     await deleteDatabase({ name });
     machine.files.bytes.clear();
@@ -205,8 +205,8 @@ describe('what was lost is put right', () => {
   });
 });
 
-describe('[D8] what cannot be put right', () => {
-  it('rows and both journals damaged: the node is lost for good and never votes, the others go on from their disks', async () => {
+describe('[D8] unrecoverable loss', () => {
+  it('keeps a node out permanently when its rows and both journals are damaged, and restarts the others from their disks', async () => {
     const before = await worked();
     await deleteRowsOf({ name, node: 2, from: 3 });
     await putRaw({ name, table: 'journal', key: [0, 0] });
@@ -224,7 +224,7 @@ describe('[D8] what cannot be put right', () => {
     expect(again.world.node(3).status).toBe('damaged');
   });
 
-  it('an engine that works differently does not overwrite whole rows', async () => {
+  it('does not overwrite intact rows when the engine behaves differently', async () => {
     const before = await worked();
     const lab = await Lab.start(HEADER, (options) =>
       openWith(platformOf(machine), {
@@ -240,8 +240,8 @@ describe('[D8] what cannot be put right', () => {
   });
 });
 
-describe('a platform that fails', () => {
-  it('no IndexedDB: memory, said plainly, and the journal brings the run back all the same', async () => {
+describe('platform failures', () => {
+  it('falls back to memory without IndexedDB, with a notice, and recovers from the backup journal', async () => {
     machine.change = (p) => ({ ...p, durable: () => Promise.reject(failure('unavailable')) });
     const lab = await machine.start();
     expect([lab.store.kind, lab.store.why]).toEqual(['memory', failure('unavailable').message]);
@@ -252,7 +252,7 @@ describe('a platform that fails', () => {
     await sameRun(after, before);
   });
 
-  it('no files: said plainly, and the run is kept in IndexedDB', async () => {
+  it('uses only IndexedDB without a file system, with a notice', async () => {
     machine.change = (p) => ({ ...p, files: () => Promise.resolve(null) });
     const before = await worked();
     expect(before.store.secondCopy.kept).toBe(false);
@@ -261,7 +261,7 @@ describe('a platform that fails', () => {
     await sameRun(after, before);
   });
 
-  it('quota: a failed commit changes neither copy; rewriting and going on in memory both work', async () => {
+  it('supports rewriting and falling back to memory after a quota error', async () => {
     let full = false;
     machine.change = (p) => ({ ...p, durable: async () => failingWhen(await p.durable(), () => full) });
     const lab = await machine.start();
@@ -292,7 +292,7 @@ describe('a platform that fails', () => {
     await sameRun(after, lab);
   });
 
-  it('an input whose commit failed is in neither copy', async () => {
+  it('stores an input in neither copy if its commit fails', async () => {
     let full = false;
     machine.change = (p) => ({ ...p, durable: async () => failingWhen(await p.durable(), () => full) });
     const lab = await machine.start();
@@ -308,7 +308,7 @@ describe('a platform that fails', () => {
     await sameRun(after, lab);
   });
 
-  it('the connection is lost: the commit fails with its reason, and rewriting opens it anew', async () => {
+  it('fails a commit on a lost connection and reconnects on rewrite', async () => {
     const lab = await machine.start();
     await lab.run(400);
     await deleteDatabase({ name });
@@ -330,7 +330,7 @@ describe('a platform that fails', () => {
     await sameRun(after, lab);
   });
 
-  it('the second copy cannot be written any more: said once, given up, never read as the run', async () => {
+  it('abandons an unwritable backup journal with a single notice', async () => {
     const lab = await machine.start();
     await lab.run(400);
     machine.files.failing = true;
@@ -344,7 +344,7 @@ describe('a platform that fails', () => {
     await sameRun(after, lab);
   });
 
-  it('a second tab looks and writes nothing', async () => {
+  it('opens read-only in a second tab', async () => {
     const first = await machine.start();
     await first.run(500);
     machine.change = (p) => ({
@@ -363,7 +363,7 @@ describe('a platform that fails', () => {
     await sameRun(third, first);
   });
 
-  it('a new run is another session, and its marker follows', async () => {
+  it('gives a new run a new session and updates the marker', async () => {
     const before = await worked();
     const marked = machine.marker.marked!;
     expect(marked.title).toBe('Lab');

@@ -1,5 +1,5 @@
-// What a store of one run is to the worker: it is opened with what was found in it, takes commits, and says what it holds. Never imported by the
-// page; never decides by itself what follows from a loss (recover.ts) and never executes the run (the caller replays).
+// The worker's interface to one run's storage. The page never imports this module. Recovery decisions are in recover.ts, and the caller
+// supplies the replay.
 import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
@@ -10,63 +10,66 @@ import type { Past } from './past.ts';
 
 export type { StorageNotice } from './notices.ts';
 
-/** The disks of a run at one moment, by re-execution. */
+/** Result of replaying a run to a given event. */
 export type Replayed =
-  | { readonly ok: true; readonly cut: Cut; /** Per node its durable rows. */ readonly disks: readonly (readonly DiskRow[])[] }
-  | { readonly ok: false; /** One sentence: why the run could not be executed that far. */ readonly why: string };
+  | { readonly ok: true; readonly cut: Cut; /** Each node's durable rows. */ readonly disks: readonly (readonly DiskRow[])[] }
+  | { readonly ok: false; /** Reason why the run could not be replayed that far. */ readonly why: string };
 
 /**
- * Executes branch `branch` of the run until `event` events are executed, from its beginning or from what `past` knows. Called at most once or twice by `openStore`; the
- * caller may keep what it built for the last call that it answered (that is the run it is given back, at its cut).
+ * Replays `branch` up to `event` events, from the start or from a keyframe in `past`. The store may call it more than once while opening.
+ * The caller may reuse the state from the last call, which is the resumed run at its commit point.
  */
 export type Replay = (run: Run, branch: number, event: EventNumber, past: Past) => Promise<Replayed>;
 
 export type Found =
-  /** Nothing to resume. A notice says so where something should have been there. */
+  /** There is no run to resume. `notices` reports a run that was lost. */
   | { readonly kind: 'nothing'; readonly notices: readonly StorageNotice[] }
   /**
-   * A run to resume: re-executing it to `run.cut` gives exactly the stored disks (checked). Its journal may have entries at or beyond the cut: inputs
-   * that were journalled and had not taken effect; go on from the cut through them.
+   * A run to resume. Replaying it to `run.cut` was verified to reproduce the stored disks. Journal entries at or after the commit point had
+   * not taken effect yet and must be applied next.
    */
   | {
       readonly kind: 'run';
       readonly run: StoredRun;
       readonly notices: readonly StorageNotice[];
-      /** Rows or journal were written anew from another source. */
+      /** Whether rows or the journal were rewritten from another source. */
       readonly rebuilt: boolean;
-      /** Nodes whose disk is gone for good: in `run.header.disks` they are empty, so that D8 holds. */
+      /** Nodes whose disks are permanently lost. They are empty in `run.header.disks`, so that D8 holds. */
       readonly lostDisks: readonly NodeId[];
     };
 
-/** A run to begin: the session is chosen by the store. */
+/** A run to be stored. The store assigns its session ID. */
 export type NewRun = Omit<StoredRun, 'session' | 'damage' | 'engine'>;
 
 export interface Store {
   readonly kind: 'memory' | 'indexeddb';
-  /** Memory: why, in one sentence. Null with IndexedDB. */
+  /** Reason why the run is stored only in memory, or null with IndexedDB. */
   readonly why: string | null;
-  /** The run is open in another tab: `begin` and `commit` fail, nothing is written. */
+  /** True if another tab owns the run. `begin` and `commit` then fail. */
   readonly readOnly: boolean;
-  /** What this tab holds the run by. */
+  /** This tab's ownership token. */
   readonly token: string;
-  /** The moments that are kept of the run. */
+  /** The run's persisted keyframes. */
   readonly past: Past;
-  /** What the second copy is, in one sentence, or why there is none. */
+  /** Whether the backup journal is active, and a status message for the user. */
   readonly secondCopy: { readonly kept: boolean; readonly words: string };
-  /** Replaces all that is stored by this run; resolves to its session when it is safe. @throws StorageFailure */
+  /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. @throws StorageFailure */
   begin(run: NewRun): Promise<string>;
-  /** Inputs and branches go to the second copy, then everything to IndexedDB; resolves when it is safe. One at a time: await each. @throws StorageFailure */
+  /**
+   * Writes inputs and branches to the backup journal, then everything to IndexedDB. Resolves once durable. Await each commit before
+   * starting the next. @throws StorageFailure
+   */
   commit(commit: Commit): Promise<void>;
-  /** After a failure: the same run, whole, written again (a lost connection is opened anew). @throws StorageFailure */
+  /** Reconnects and rewrites the whole run after a failure. @throws StorageFailure */
   rewrite(run: NewRun): Promise<void>;
-  /** After a failure, when the person chooses to go on: the run in memory only, from now on. */
+  /** Switches to in-memory storage when the user chooses to continue after a failure. */
   retreat(run: NewRun, why: string): Promise<void>;
-  /** The stored rows of one node as they are, from the `from`th (0-based) on. */
+  /** Returns up to `count` raw rows of a node, starting at zero-based index `from`. */
   rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]>;
   counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] };
-  /** How much it takes, about. */
+  /** Returns the approximate size of the store. */
   bytes(): number;
-  /** Tells whoever opened it that another tab has the run. */
+  /** Notifies the store's opener that another tab has taken over the run. */
   lost(): void;
   close(): Promise<void>;
 }
@@ -78,20 +81,23 @@ export interface Opened {
 
 export interface OpenOptions {
   readonly replay: Replay;
-  /** Told from time to time what is going on ("Loading the stored run: 40,000 rows."). */
+  /** Called periodically with a status message, such as "Loading the stored run: 40,000 rows." */
   readonly progress?: (words: string) => void;
-  /** Told when the second copy can no longer be written: the run goes on with IndexedDB alone. */
+  /** Called when writing the backup journal fails. The run continues with IndexedDB only. */
   readonly notice?: (notice: StorageNotice) => void;
-  /** The version of the engine that executes the run; absent: today's. */
+  /** Engine version that executes the run. Defaults to the current engine. */
   readonly engine?: number;
-  /** The moments of the run's past, by the engine that executes it: they are its own worlds. Absent: none are kept. */
+  /**
+   * Creates the keyframe store. The run's engine supplies it because keyframes contain that engine's state. If omitted, no keyframes are
+   * persisted.
+   */
   readonly pastOf?: (table: MomentTable | null, mayWrite: boolean) => Past;
-  /** Told when another tab has gone on with the run. */
+  /** Called when another tab takes over the run. */
   readonly lost?: () => void;
-  /** Tokens of tabs that are known to be gone: they need not be asked. */
+  /** Tokens of tabs known to be closed, which need not be probed. */
   readonly left?: readonly string[];
-  /** Goes on here, where another tab has the run: that one gives it up. */
+  /** Take over the run even if another tab owns it. */
   readonly take?: boolean;
-  /** Only looks, whoever has the run: another tab has just taken it, and may not be ready to say so. */
+  /** Open read-only without probing the owner. Used when another tab has just taken over and may not respond yet. */
   readonly look?: boolean;
 }

@@ -1,5 +1,5 @@
-// How a run lies in a store: a few texts (header, branches, about, cut), a row for each journal entry, a row for each disk record, each with its
-// checksum and each known to be there by the counts in the cut. Assembles a run from them again, and says in sentences what is missing.
+// Storage layout of a run: four metadata records (header, branches, about, cut), one row per journal entry and one row per disk record.
+// Each has a checksum, and the counts in the `cut` record reveal missing rows.
 import * as v from 'valibot';
 import { aboutOf, onlyTitle, type About } from '../../core/history/about.ts';
 import type { Result } from '../../base/result.ts';
@@ -20,7 +20,7 @@ import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { Cut, Loaded, Progress, StoredBranch, StoredRow, StoredRun } from './durable.ts';
 import { readRow, sumOf } from './rows.ts';
 
-/** One text of the run as a whole. */
+/** A checksummed record in the meta table. */
 export interface StoredText {
   readonly key: 'header' | 'branches' | 'about' | 'cut';
   readonly text: string;
@@ -29,13 +29,13 @@ export interface StoredText {
 
 export interface StoredEntry {
   readonly branch: number;
-  /** Its place in the branch's journal, from 0. */
+  /** Zero-based index in the branch's journal. */
   readonly n: number;
   readonly text: string;
   readonly sum: string;
 }
 
-/** Raised when the layout of the store changes; another layout is not read. */
+/** Storage format version. Increment it when the layout changes; other versions are rejected. */
 const LAYOUT = 1;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(LIMITS.events));
@@ -50,13 +50,13 @@ export const progressSchema: v.GenericSchema<unknown, Progress> = v.strictObject
 
 export interface StoredHeader {
   readonly layout: number;
-  /** Of the engine that executed the run. */
+  /** Version of the engine that executed the run. */
   readonly engine: number;
   readonly session: string;
-  /** When the run began. */
+  /** The run's title when it was created. */
   readonly title: string;
   readonly header: RunHeader;
-  /** See `StoredRun`. */
+  /** See `StoredRun.needsReplay`. */
   readonly needsReplay?: true;
 }
 const storedWith = (header: typeof headerSchema): v.GenericSchema<unknown, StoredHeader> =>
@@ -76,11 +76,11 @@ export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.lazy
 interface StoredCut {
   readonly cut: Cut;
   readonly progress: Progress;
-  /** By node − 1: how many rows, and the last one's lsn. */
+  /** Row count and last LSN per node, indexed by node ID - 1. */
   readonly nodes: readonly { readonly count: number; readonly last: number }[];
-  /** How many entries each branch's own journal has. */
+  /** Number of entries in each branch's own journal. */
   readonly journal: readonly { readonly branch: number; readonly count: number }[];
-  /** The checksum of what is written about the run. Absent: it was stored when there was only its title. */
+  /** Checksum of the run metadata. Absent in older stores, which have only a title. */
   readonly about?: string;
 }
 const storedCutSchema: v.GenericSchema<unknown, StoredCut> = v.strictObject({
@@ -126,7 +126,7 @@ export function storeEntry(branch: number, n: number, entry: JournalEntry): Stor
   return { branch, n, text, sum: sumOf(`journal ${branch} ${n}`, text) };
 }
 
-/** Everything of a store's small tables, and its rows by the page. */
+/** Reassembles a run from its stored records and reports any damage. Disk rows are added in pages. */
 export class Assembly {
   private readonly damage: string[] = [];
   private readonly damaged = new Set<number>();
@@ -142,7 +142,7 @@ export class Assembly {
     this.entries = entries;
   }
 
-  /** Rows in order of node and lsn; page after page. */
+  /** Adds one page of rows. Rows must be ordered by node and LSN across all pages. */
   addRows(rows: readonly StoredRow[]): void {
     for (const row of rows) {
       const { node, lsn, after } = row;
@@ -161,7 +161,7 @@ export class Assembly {
     }
   }
 
-  /** Null: nothing is stored. */
+  /** Returns the assembled run, or null if the store is empty. */
   finish(): Loaded | { readonly unreadable: string } | null {
     if (this.texts.length === 0 && this.entries.length === 0 && this.disks.length === 0) return null;
     const header = this.read('header', storedHeaderSchema, 'The stored header');
@@ -205,7 +205,7 @@ export class Assembly {
     return checkJson(schema, what, found.text);
   }
 
-  /** Null: nothing was written, or it cannot be read. */
+  /** Returns null if the metadata is absent or unreadable. */
   private readAbout(sum: string | null): About | null {
     if (sum === null) return null;
     const what = 'What was written about the run';
@@ -253,7 +253,7 @@ export class Assembly {
     this.say(why);
   }
 
-  // A few sentences tell a person as much as ten thousand.
+  // Caps the number of messages, since a long list does not help the user.
   private say(why: string): void {
     if (this.damage.length < MAX_SENTENCES) this.damage.push(why);
     else if (this.damage.length === MAX_SENTENCES) this.damage.push('More is damaged than is listed here.');
@@ -262,7 +262,7 @@ export class Assembly {
 
 const MAX_SENTENCES = 20;
 
-/** Whether it may be a node’s place in a world, from 0. */
+/** Whether the value is a valid zero-based node index. */
 export const isNode = (node: unknown): node is number => Number.isInteger(node) && (node as number) >= 0 && (node as number) < LIMITS.nodes;
 
 function readEntry(entry: StoredEntry): Result<JournalEntry> {
@@ -272,6 +272,6 @@ function readEntry(entry: StoredEntry): Result<JournalEntry> {
   return checkJson(journalEntrySchema, what, entry.text);
 }
 
-/** The branch of the cut has been executed at least that far. */
+/** Advances the tip of the committed branch to at least the commit point. */
 export const tipsReach = (branches: readonly StoredBranch[], cut: Cut): StoredBranch[] =>
   branches.map((b) => (b.id === cut.branch && b.tip < cut.event ? { ...b, tip: cut.event } : b));

@@ -14,7 +14,7 @@ import { openSource } from './opened.ts';
 const MAX_STEP = 100_000;
 const { stringify } = JSON;
 
-/** @throws Refused if engine 3 cannot run the challenge */
+/** Creates a grader that uses engine 3. Throws if that engine cannot run the challenge. */
 export function engine3Grader(traces: Traces, challenge: Challenge): Grader {
   // The frozen parser only knows the canonical spelling of a condition.
   const spelled = challenge.goals.map((goal) => printCondition(must(parseCondition(goal))));
@@ -33,7 +33,7 @@ function fromScenario(traces: Traces, challenge: Challenge): Grader {
   return function* (source) {
     const result = yield* withStartComparison(grade(source), (value) => stringify(value, sortKeys));
     if (result.verdict !== 'refused' || challenge.world === null) return result;
-    // Engine 3 has its own text of each ready world, but the page opens a challenge that names engine 3 with the current text.
+    // Engine 3 has its own text for each built-in scenario, but the page opens a challenge that names engine 3 with the current text.
     try {
       const retried = yield* fromScenario(traces, { ...challenge, world: null })(source);
       return retried.verdict === 'refused' ? result : retried;

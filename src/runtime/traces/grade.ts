@@ -1,5 +1,5 @@
-// Traces judged by a challenge: from which scenario they must start, and what must come to be so. Digests are compared on the way: what was changed
-// by hand, or claims events that it has not, is soon found out.
+// Grades a trace against a challenge: the trace must start from the challenge's scenario and reach its goals. Digests are verified during
+// replay to detect edited traces.
 import { sameJson } from '../../base/json.ts';
 import { isTrace } from '../engines/engine-of.ts';
 import type { Challenge, Grade, Part, Source, Work } from '../engines/engine.ts';
@@ -23,15 +23,15 @@ export type Grader = (source: Source) => Work<Grade>;
 
 type Start = Pick<OpenedScenario, 'header' | 'journal' | 'startEvent'>;
 
-/** @throws Refused where this engine cannot read the challenge */
+/** Creates a grader for the current engine. Throws if it cannot read the challenge. */
 export function grader({ scenario, world, goals, by }: Challenge): Grader {
   const from = startOf(WORLDS.find((w) => w.id === world)?.text ?? scenario);
-  // Nodes may be added to the cluster: a goal may name one that is not there yet.
+  // Do not limit node IDs: a goal may name a node that is added later.
   const read = goals.map((text) => ({ text, condition: must(parseCondition(text)) }));
   return (source) => grade({ from, goals: read, by }, source);
 }
 
-/** A scenario ends where the work begins, and so does a trace. */
+/** Returns the state in which students start: the end of the given scenario or trace. */
 export function startOf(text: string): Start {
   if (!isTrace(text)) return must(openScenario(withoutEngine(text)));
   const { course } = openSource({ name: 'The assignment', text });
@@ -66,7 +66,7 @@ export function describeGoals(goals: Grade['goals']): string {
   return missed.length === 0 ? 'Every goal is reached.' : `Not reached: ${missed.join('; ')}.`;
 }
 
-// The same start, and the same inputs up to where the scenario is handed over.
+// Returns why the run's configuration or initial inputs differ from the challenge's, or null if they match.
 export function startsElsewhere({ header, journal, events }: Course, from: Start): string | null {
   if (!sameJson([header.config, header.disks], [from.header.config, from.header.disks]))
     return 'It starts from another configuration than the challenge’s scenario.';
@@ -87,7 +87,7 @@ function* reach({ goals, from, by }: Goals, { course, digests, file }: Opened): 
   return watch.state;
 }
 
-// Another engine is no forger.
+// A mismatch caused by a different engine is not evidence of tampering.
 const sayDifferent = (event: number, other: string): string =>
   other === ''
     ? `Its digest after event ${event} differs: what it says is not what happens.`

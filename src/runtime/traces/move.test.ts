@@ -1,4 +1,4 @@
-// Released runs, moved from their frozen engine to today’s; from there to today’s own, by which nothing changes, and to a later one that works differently.
+// Migrates released runs from their frozen engine to the current one, then to the same engine again and to a simulated future engine.
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Source, Work } from '../engines/engine.ts';
@@ -31,8 +31,8 @@ const later = await inLaterSynod(async () => ({
 const frozen = (await loadEngine(FROZEN)).traces;
 const moved = names.map((name) => ({ name, ...drained(move(released(name), frozen)) }));
 
-describe('a run that is moved', () => {
-  it('from a frozen engine is a whole run of today’s, and says what that changes', () => {
+describe('migrating a run', () => {
+  it('from a frozen engine gives a valid current run and reports the differences', () => {
     for (const { name, text, parts, says } of moved) {
       const way = parts === null ? 'every event is the same' : `“.+” goes another way from event ${parts} on`;
       expect([name, says]).toEqual([name, expect.stringMatching(new RegExp(`^On engine ${ENGINE_VERSION} ${way}\\.`))]);
@@ -40,7 +40,7 @@ describe('a run that is moved', () => {
     }
   });
 
-  it('to the engine that made it is the same run', () => {
+  it('to its own engine leaves it unchanged', () => {
     for (const source of moved) {
       const { text, parts, says } = drained(move(source, traces));
       expect([source.name, parts, says]).toEqual([source.name, null, `On engine ${ENGINE_VERSION} every event is the same.`]);
@@ -48,7 +48,7 @@ describe('a run that is moved', () => {
     }
   });
 
-  it('to an engine that works differently is a whole run of that engine, and says from where on it is another', { tags: ['slow'] }, () => {
+  it('to a different engine gives a valid run and reports where it diverges', { tags: ['slow'] }, () => {
     for (const source of moved) {
       const { name } = source;
       const { text, parts, says } = drained(later.move(source, traces));

@@ -1,5 +1,5 @@
-// A run of an earlier engine moved to today’s: the same inputs, executed by today’s rules beside the engine that made them. As long as both do the same,
-// an input takes effect as the same event; from where they part, at the same virtual time.
+// Migrates a run from a legacy engine by executing its inputs on both engines in lockstep. While the runs agree, each input keeps its event
+// number. After they diverge, it keeps its virtual time.
 import type { EventNumber } from '../../base/units.ts';
 import type { Source, Traces, Walker, Work } from '../engines/engine.ts';
 import { aboutOf, intoNotes, type Bookmark } from '../../core/history/about.ts';
@@ -11,18 +11,17 @@ import { ENGINE_VERSION, writeTrace, type DigestAt } from '../../core/trace/trac
 import { openTrace } from './opened.ts';
 
 export interface Moved {
-  /** The new trace. */
+  /** Text of the migrated trace. */
   readonly text: string;
-  /** The first event, of any branch, that is not as it was; null: the run is the same. */
+  /** The first event that differs in any branch, or null if the run is unchanged. */
   readonly parts: EventNumber | null;
-  /** What has changed, in a sentence or two. */
+  /** Summary of the differences, for the user. */
   readonly says: string;
 }
 
-/** Events between two digests of the new trace. */
 const DIGEST_EVERY = 500;
 
-/** `from`: the engine that the trace needs. @throws Refused */
+/** Migrates a trace to the current engine. `from` is the engine that recorded it. */
 export function* move(source: Source, from: Traces): Work<Moved> {
   const { run } = openTrace(source);
   const total = run.branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
@@ -45,29 +44,29 @@ export function* move(source: Source, from: Traces): Work<Moved> {
   return told(run, [...moved.values()]);
 }
 
-/** Where a branch begins: its parent as it was there. */
+/** The parent branch's state at a fork. */
 interface Start {
   readonly moment: Moment;
   readonly journal: readonly JournalEntry[];
   readonly parts: EventNumber | null;
 }
 
-/** What is done at an event of the old branch. */
+/** An action to perform when the old branch reaches `event`. */
 interface Stop {
   readonly event: EventNumber;
   readonly act: () => void;
 }
 
-/** One branch on its way. */
+/** Migration state of one branch. */
 class MovedBranch {
   readonly old: RunBranch;
   readonly forkEvent: EventNumber;
   readonly forks = new Map<number, Start>();
   readonly digests: DigestAt[] = [];
   readonly bookmarks: Bookmark[] = [];
-  /** Bookmarks of moments that the new run has not. */
+  /** Bookmarks that have no corresponding event in the new run. */
   readonly homeless: Bookmark[] = [];
-  /** Its own inputs, and of how many a script made them. */
+  /** This branch's own inputs. `scripted` counts those from the scenario. */
   readonly own: JournalEntry[] = [];
   scripted = 0;
   leftOut = 0;
@@ -76,7 +75,7 @@ class MovedBranch {
   private readonly moment: Moment;
   private readonly journal: JournalEntry[];
   private readonly stops: readonly Stop[];
-  /** Today’s rules go no further. */
+  /** True once the current engine cannot continue. */
   private ended = false;
 
   constructor(run: Run, old: RunBranch, walker: Walker, { moment, journal, parts }: Start) {
@@ -87,7 +86,7 @@ class MovedBranch {
     this.parts = parts;
     this.forkEvent = moment.event;
     const scripted = old.parent === null ? (run.header.scripted ?? 0) : 0;
-    // At one event: what is there already, before what is done next.
+    // Within one event, handle bookmarks and forks before inputs.
     this.stops = [
       ...run.bookmarks.filter((b) => b.branch === old.id).map((b) => ({ event: b.event, act: () => this.mark(b) })),
       ...run.branches.filter((b) => b.parent === old.id).map((b) => ({ event: b.forkEvent, act: () => this.fork(b.id) })),
@@ -99,7 +98,7 @@ class MovedBranch {
     return this.moment.event;
   }
 
-  /** Executes it to its tip; gives how many events of the old one are behind it. */
+  /** Executes the branch to its tip, yielding the number of old events processed. */
   *follow(): Generator<number> {
     for (const { event, act } of [...this.stops, { event: this.old.tip, act: () => this.end() }]) {
       while (this.walker.event < event && this.both()) yield this.walker.event - this.old.forkEvent;
@@ -108,7 +107,7 @@ class MovedBranch {
     }
   }
 
-  // The next event of the old run, and, while they are the same, of the new one. False: the old one has no more.
+  // Steps the old run and, until they diverge, the new run. Returns false at the end of the old run.
   private both(): boolean {
     const was = attempt(() => this.walker.on());
     if (this.parts === null) {
@@ -127,7 +126,7 @@ class MovedBranch {
     return record;
   }
 
-  /** On to a virtual time. `through`: with all that happens at it. */
+  /** Advances the new run to virtual time `at`. With `inclusive`, also executes the events at that time. */
   private until(at: number, through: boolean): void {
     for (
       let next = this.moment.nextAt(this.journal);
@@ -151,7 +150,7 @@ class MovedBranch {
     else this.step();
   }
 
-  // A message is meant by its number, which is another message’s once the runs have parted.
+  // Inputs refer to messages by number, and after divergence a number identifies a different message.
   private isPossible({ input, at }: JournalEntry): boolean {
     if ('flight' in input || this.ended) return false;
     if (this.moment.stops(this.journal) !== (input.kind === 'go-on')) return false;
@@ -176,7 +175,7 @@ class MovedBranch {
   }
 }
 
-// Where an engine stops on a state that its rules exclude, the run ends.
+// Returns null on an engine assertion failure, which ends the run.
 function attempt<T>(act: () => T): T | null {
   try {
     return act();
@@ -186,11 +185,11 @@ function attempt<T>(act: () => T): T | null {
   }
 }
 
-/** What happened and what was sent is the same, as far as the old engine tells. */
+/** Compares two events, using only the fields that the old engine records. */
 const isSame = (was: AnyRecord, is: AnyRecord): boolean =>
   was.at === is.at && was.actor === is.actor && holds(is.happening, was.happening) && holds(is.sent, was.sent);
 
-/** Whether everything of `part` is in `whole`, which may have further fields. */
+/** Returns whether `actual` deeply contains `part`. It may have extra fields. */
 function holds(whole: unknown, part: unknown): boolean {
   if (typeof part !== 'object' || part === null) return Object.is(whole, part);
   if (typeof whole !== 'object' || whole === null || Array.isArray(whole) !== Array.isArray(part)) return false;

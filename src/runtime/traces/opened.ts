@@ -1,4 +1,4 @@
-// A text opened as a run: a trace, or a scenario as the run that it opens with; and one line of its history, executed.
+// Opens trace or scenario text as a run, and executes one of its branches.
 import type { Source } from '../engines/engine.ts';
 import { isTrace } from '../engines/engine-of.ts';
 import { openScenario, type Print } from '../../core/scenario/open-scenario.ts';
@@ -12,13 +12,13 @@ import { Refused } from '../host/refused.ts';
 export interface Opened {
   readonly title: string;
   readonly course: Course;
-  /** Null: it is a scenario. */
+  /** Null if the source is a scenario. */
   readonly file: TraceFile | null;
-  /** By event, the digests that the file has of this course. */
+  /** The file's digests for this branch, by event number. */
   readonly digests: ReadonlyMap<number, number>;
 }
 
-/** `print`: takes what a scenario prints. @throws Refused */
+/** Opens a trace or scenario. `print` receives a scenario's output. Throws if the text is invalid. */
 export function openSource({ name, text, branch = null }: Source, print?: Print): Opened {
   if (isTrace(text)) return openedBranch(name, openTrace({ name, text }), branch);
   if (looksLikeOtherLog(text))
@@ -30,7 +30,7 @@ export function openSource({ name, text, branch = null }: Source, print?: Print)
   return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
 }
 
-/** @throws Refused */
+/** Parses a trace, throwing an error that names the file. */
 export function openTrace({ name, text }: Source): TraceFile {
   const read = readTrace(text);
   if (!read.ok) throw new Refused(`${name}: ${read.error}`);
@@ -48,7 +48,7 @@ function openedBranch(name: string, file: TraceFile, branch: string | number | n
   return { title: run.title, course: courseOf(run, found), file, digests: digestsOf(file, found) };
 }
 
-/** The digests of a branch and, below its fork, of those that it came from. */
+/** Returns the digests of a branch, including its ancestors' digests up to each fork. */
 function digestsOf({ run, digests }: TraceFile, branch: number): ReadonlyMap<number, number> {
   const all = new Map<number, number>();
   let below = Infinity;
@@ -59,16 +59,16 @@ function digestsOf({ run, digests }: TraceFile, branch: number): ReadonlyMap<num
   return all;
 }
 
-/** Whether the file has another digest here than the run. */
+/** Returns whether the file has a digest for this event that differs from the world's. */
 export function differs(digests: ReadonlyMap<number, number>, world: AnyWorld): boolean {
   const digest = digests.get(world.events);
   return digest !== undefined && digest !== world.digest();
 }
 
-/** The course, event by event. @throws Refused where the journal says what cannot be */
+/** Executes a branch event by event. Throws if its journal is impossible. */
 export const executing = (course: Course): Generator<Executed> => possible(execute(course));
 
-/** The same items. @throws Refused where a journal says what cannot be */
+/** Yields `items`, converting an engine assertion failure, as caused by an impossible journal, to a user-facing error. */
 export function* possible<T>(items: Iterable<T>): Generator<T> {
   try {
     yield* items;

@@ -1,4 +1,4 @@
-// A run in words: what was written about it, its landmarks or every event, what its scenario prints, and its nodes at the end.
+// Describes a run as text: its metadata, its landmarks or all events, its scenario's output and the final node states.
 import type { Part, Shown, Source, Work } from '../engines/engine.ts';
 import { questionLine } from '../../core/history/about.ts';
 import { showWorld } from '../../core/scenario/show.ts';
@@ -38,7 +38,7 @@ export function* show(source: Source, { events }: { readonly events: boolean }):
   return { sound: broken === null && different === null };
 }
 
-/** What a person has written about the run, and what it consists of. */
+/** Formats the run's title, size, notes, branches and bookmarks. */
 function headOf({ title, course, file }: Opened): string {
   const { config } = course.header;
   const inputs = course.journal.length;

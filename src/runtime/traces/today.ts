@@ -1,4 +1,4 @@
-// What can be asked of a trace, by today’s engine.
+// The current engine's trace operations.
 import type { Traces } from '../engines/engine.ts';
 import { grader } from './grade.ts';
 import { show } from './show.ts';

@@ -1,4 +1,3 @@
-// What can be asked of a trace, by the engine that it needs.
 import type { Source, Traces, Walker } from '../engines/engine.ts';
 import { engineOf } from '../engines/engine-of.ts';
 import { engineFor, loadEngine } from '../engines/load.ts';
@@ -7,7 +6,10 @@ import { todaysFrame } from '../host/earlier-names.ts';
 import { traces } from './today.ts';
 import { writeBy } from './write-earlier.ts';
 
-/** A trace names its own engine. For a scenario, pass the `engine` that `chooseEngine` returned. */
+/**
+ * Returns the trace operations of the engine that a source needs. A trace names its own engine. For a scenario, pass the `engine` that
+ * `chooseEngine` returned.
+ */
 export async function tracesOf({ text, engine = engineOf(text) }: Pick<Source, 'text'> & { readonly engine?: number }): Promise<Traces> {
   const version = engineFor(engine);
   if (version === ENGINE_VERSION) return traces;

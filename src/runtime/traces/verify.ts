@@ -1,4 +1,4 @@
-// A trace executed again, every branch of it, and its digests compared.
+// Replays every branch of a trace and verifies its digests.
 import { printDigest } from '../../base/digest.ts';
 import type { Part, Source, Verified, Work } from '../engines/engine.ts';
 import { courseOf } from '../../core/trace/exports/executed.ts';
@@ -14,7 +14,7 @@ export function* verify(source: Source): Work<Verified> {
   return found === null ? { equal: true, says: `equal, ${count(file)}` } : { equal: false, says: `${found}${otherEngine(file)}` };
 }
 
-// Where the first branch that differs does so, in words; null: nowhere.
+// Describes the first mismatch, or returns null if there is none.
 function* difference(file: TraceFile): Generator<Part, string | null> {
   for (const b of file.run.branches) {
     const expected = new Map((file.digests.get(b.id) ?? []).map((d) => [d.event, d.digest]));

@@ -1,4 +1,5 @@
-// A run executed again for pictures: from its beginning to one moment, then on event by event. Says how far it is, since the way there may be long.
+// Replays a run for image exports: seeks forward to an event, then steps event by event. Reports progress because a seek can take a long
+// time.
 import { assert } from '../../base/assert.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Say, Source, Walker } from '../engines/engine.ts';
@@ -12,7 +13,7 @@ import { Refused } from '../host/refused.ts';
 import { inWords } from '../host/words.ts';
 import { openSource } from './opened.ts';
 
-/** Slots of the log that a picture may show. */
+/** Maximum log slots shown in an image. */
 const SLOTS = 16;
 const SAY_EVERY = 500;
 const BEGINNING = 'Nothing has happened yet.';

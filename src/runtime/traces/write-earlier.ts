@@ -1,5 +1,5 @@
-// A run of an earlier engine as a text for another tool. That engine executes the run and tells what happens; the text is written in today’s form,
-// so that what was wrong with a form is put right for every run. Where a form shows more than events tell, the earlier engine writes it.
+// Exports a legacy run to another tool's format. The legacy engine supplies the events and the current code formats them, so format fixes
+// apply to every run. Formats that need more than events are written by the legacy engine.
 import type { Source, Traces, Walker, Work, WriteOptions } from '../engines/engine.ts';
 import type { Told } from '../../core/trace/exports/executed.ts';
 import { exportTold, isOfEvents } from '../../core/trace/exports/exports.ts';

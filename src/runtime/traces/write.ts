@@ -1,4 +1,4 @@
-// A run as a text for another tool, in one of the formats of src/core/trace/exports.
+// Exports a run in one of the text formats in src/core/trace/exports.
 import type { Source, Work, WriteOptions } from '../engines/engine.ts';
 import { whyNotExported } from '../../core/trace/exports/formats.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';

@@ -16,7 +16,7 @@ interface PanelBoundaryProps extends BoundaryProps {
   readonly onClose?: (() => void) | undefined;
 }
 
-/** For a panel or drawer, which has room to show an error in place of its contents. */
+/** Error and loading boundary for a panel or drawer. An error replaces its contents. */
 export function PanelBoundary({ loading = null, onClose, children }: PanelBoundaryProps): ReactNode {
   const closePanel = use(PanelClose);
   return (
@@ -26,7 +26,7 @@ export function PanelBoundary({ loading = null, onClose, children }: PanelBounda
   );
 }
 
-/** For a dialog, popup or bar. After an error the children disappear and a notice explains why. */
+/** Error and loading boundary for a dialog, popup or bar. An error removes the children and shows a notice. */
 export function NoticeBoundary({ loading = null, onError, children }: BoundaryProps & { readonly onError?: () => void }): ReactNode {
   const report = (error: Error): void => {
     reportDisplayError(error);

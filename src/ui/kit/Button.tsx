@@ -1,4 +1,3 @@
-// What can be pressed: with words (Button) or with a picture alone (IconButton, always with a label). The key stands in the tooltip.
 import type { ComponentPropsWithRef, ReactElement } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import type { KeyName } from '../state/keys.ts';
@@ -9,24 +8,24 @@ import './kit.css';
 interface Common extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
   readonly icon?: LucideIcon | undefined;
   readonly type?: 'button' | 'submit';
-  /** plain: on a surface · primary: the one thing to do here · quiet: without a border · danger: breaks or removes something. */
+  /** Visual variant. 'primary' marks the main action, 'quiet' has no border, and 'danger' marks a destructive action. */
   readonly look?: 'plain' | 'primary' | 'quiet' | 'danger';
   readonly size?: 'sm' | 'md' | 'lg';
-  /** For a button that stays in. */
+  /** State of a toggle button. */
   readonly pressed?: boolean | undefined;
   readonly keys?: KeyName | undefined;
   readonly tooltipSide?: 'top' | 'right' | 'bottom' | 'left';
 }
 
 export interface ButtonProps extends Common {
-  /** One sentence: what it does. */
+  /** One sentence that describes the action. */
   readonly tooltip?: string | undefined;
 }
 
 export interface IconButtonProps extends Common {
   readonly icon: LucideIcon;
   readonly label: string;
-  /** Where it should say more than the label. */
+  /** Tooltip text. Defaults to the label. */
   readonly tooltip?: string | undefined;
 }
 

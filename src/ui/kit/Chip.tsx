@@ -1,4 +1,4 @@
-// A short fact in a pill: a state, a count. With `onClick` it is a button.
+// Pill-shaped label for a status or count. Renders as a button if `onClick` is set.
 import type { ComponentPropsWithRef, ReactNode } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import './kit.css';
@@ -6,7 +6,7 @@ import './kit.css';
 export interface ChipProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
   readonly tone?: 'plain' | 'ok' | 'warn' | 'bad';
   readonly icon?: LucideIcon | undefined;
-  /** A node whose colour it takes. */
+  /** ID of the node whose color the chip uses. */
   readonly node?: number | undefined;
   readonly children: ReactNode;
 }
@@ -19,7 +19,7 @@ export function Chip({ tone = 'plain', icon: Icon, node, children, onClick, clas
     </>
   );
   const shared = { className: `kit-chip${className === undefined ? '' : ` ${className}`}`, 'data-tone': tone, 'data-node': node };
-  // A chip that does nothing still passes on what a tooltip's trigger needs (ref, hover, focus).
+  // A non-interactive chip still forwards the ref and handlers that a tooltip trigger needs.
   return onClick === undefined ? (
     <span {...shared} {...(rest as ComponentPropsWithRef<'span'>)}>
       {inside}

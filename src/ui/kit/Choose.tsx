@@ -1,4 +1,3 @@
-// One of a few (Segmented), yes or no (Switch), one of many (Select).
 import { useId } from 'react';
 import { Check, ChevronDown } from 'lucide-react';
 import { Select as RadixSelect, Switch as RadixSwitch } from 'radix-ui';

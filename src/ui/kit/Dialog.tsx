@@ -1,4 +1,4 @@
-// A dialog: only where something would be lost, or where the person asked for it. Focus is kept inside and given back.
+// Modal dialog that traps focus and restores it on close. Use only on user request or to prevent data loss.
 import { useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
@@ -10,12 +10,12 @@ export interface DialogProps {
   readonly open: boolean;
   readonly onClose: () => void;
   readonly title: string;
-  /** One or two sentences: what it is about. */
+  /** Description of one or two sentences. */
   readonly text?: string | undefined;
-  /** full: as much of the page as there is. */
+  /** 'full' fills the available viewport. */
   readonly width?: 'narrow' | 'wide' | 'full';
   readonly children?: ReactNode;
-  /** The buttons at the foot, the safest first. */
+  /** Footer buttons, safest first. */
   readonly actions?: ReactNode;
 }
 
@@ -46,7 +46,7 @@ export function Dialog({ open, onClose, title, text, width = 'narrow', children,
               <IconButton icon={X} label="Close" look="quiet" size="sm" keys="clear" />
             </Radix.Close>
           </header>
-          {/* Where there is nothing in it to press, it must itself take the focus to be scrolled by keys. */}
+          {/* Without action buttons, the body must be focusable so that it can be scrolled by keyboard. */}
           <div className="kit-dialog-body" tabIndex={actions === undefined ? 0 : undefined}>
             {text !== undefined && <Radix.Description>{text}</Radix.Description>}
             {children}
@@ -59,8 +59,8 @@ export function Dialog({ open, onClose, title, text, width = 'narrow', children,
 }
 
 /**
- * The dialog itself takes the focus, so that its title and text are read first, and no button is a key away by accident; or what is marked
- * `data-first`, where the dialog is there to choose something.
+ * Focuses the `data-first` element if there is one, otherwise the dialog itself, so that its title is read first and no button is triggered
+ * by accident.
  */
 function focusWhole(event: Event): void {
   event.preventDefault();

@@ -1,4 +1,4 @@
-// What stands where nothing is yet: one sentence on how it gets filled, and the way to do it.
+// Placeholder for an empty view, with a hint and an optional action.
 import type { ReactNode } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import './panel.css';

@@ -1,4 +1,4 @@
-// Typed values: a number with unit and range, a line of text, several lines. A value that does not fit is said beneath the field, in what was found and expected.
+// Number, text and multiline inputs. Validation errors appear below the field.
 import { useId, useState, type ComponentPropsWithRef } from 'react';
 import './field.css';
 
@@ -11,7 +11,7 @@ export interface NumberFieldProps {
   readonly sentence?: string | undefined;
   readonly note?: string | undefined;
   readonly disabled?: boolean;
-  /** Called on Enter and when the field is left, with a value that fits. */
+  /** Called with a valid value on Enter or blur. */
   readonly onCommit: (value: number) => void;
 }
 
@@ -19,7 +19,7 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
   const id = useId();
   const [text, setText] = useState(String(value));
   const [shown, setShown] = useState(value);
-  // Another value from outside takes the place of what stands in the field.
+  // Reset the text when the `value` prop changes.
   if (shown !== value) {
     setShown(value);
     setText(String(value));
@@ -60,7 +60,7 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
   );
 }
 
-/** The sentence for text that is not a whole number in the range, or ''. */
+/** Returns an error message unless the text is an integer in the range, in which case it returns ''. */
 export function refuseNumber(text: string, min: number, max: number, unit: string): string {
   const n = Number(text);
   if (text.trim() !== '' && Number.isSafeInteger(n) && n >= min && n <= max) return '';
@@ -70,7 +70,7 @@ export function refuseNumber(text: string, min: number, max: number, unit: strin
 
 export interface TextFieldProps extends Omit<ComponentPropsWithRef<'input'>, 'type'> {
   readonly label: string;
-  /** The label is for screen readers only. */
+  /** Hides the label visually, keeping it for screen readers. */
   readonly bare?: boolean;
   readonly refusal?: string | undefined;
 }

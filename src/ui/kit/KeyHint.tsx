@@ -1,4 +1,4 @@
-// A key cap, as printed in tooltips, on buttons and in the list of keys. A key that is switched off is shown in that list alone.
+// Key labels for shortcuts. `KeyHint` hides a disabled shortcut; `KeyCap`, used in the shortcut list, always shows it.
 import { useChoices } from '../state/choices.ts';
 import { isLetterKey, keySpec, type KeyName } from '../state/keys.ts';
 import './kit.css';
@@ -13,7 +13,7 @@ export function useKeyWorks(of: KeyName | undefined): boolean {
   return useChoices((c) => of !== undefined && (c.letterKeys || !isLetterKey(keySpec(of))));
 }
 
-/** For `aria-keyshortcuts`. */
+/** Formats a shortcut for the `aria-keyshortcuts` attribute. */
 export function keyShortcut(of: KeyName): string {
   const spec: { key: string; shift?: boolean; ctrl?: boolean } = keySpec(of);
   const key =

@@ -1,11 +1,11 @@
-// What opens a menu: a button that it hangs below, or a place whose menu opens under the pointer. The list is MenuPopup's.
+// Triggers for dropdown and context menus. `MenuPopup` renders the items.
 import { useRef, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement } from 'react';
 import { Slot } from 'radix-ui';
 import { openMenu, useMenu, type Focusable, type MenuItem, type OpenMenu } from './menu.ts';
 
 interface MenuProps {
   readonly items: readonly MenuItem[];
-  /** One element that takes a ref: the button. */
+  /** The trigger button. Must accept a ref. */
   readonly children: ReactElement;
   readonly align?: OpenMenu['align'];
 }
@@ -13,7 +13,7 @@ interface MenuProps {
 export function Menu({ items, children, align = 'start' }: MenuProps) {
   const ref = useRef<HTMLButtonElement>(null);
   const open = useMenu((m) => m.open && m.menu?.from === ref.current);
-  // Pressing the button of an open menu closes it, as pressing anywhere else does; the click that follows must not open it again.
+  // Pressing the trigger of an open menu closes the menu, so the click that follows must not reopen it.
   const wasOpen = useRef(false);
   const show = (): void => {
     const from = ref.current!;
@@ -43,13 +43,13 @@ export function Menu({ items, children, align = 'start' }: MenuProps) {
   );
 }
 
-/** How long a finger rests before the menu comes; browsers for fingers differ in whether they say so themselves. */
+/** Long-press delay for touch. Needed because not all touch browsers fire `contextmenu`. */
 const LONG_PRESS_MILLIS = 700;
 
 interface ContextMenuProps {
-  /** What can be done with what is pressed; nothing: no menu. */
+  /** Returns the menu items for the clicked element. An empty list shows no menu. */
   readonly itemsOf: (target: EventTarget | null) => readonly MenuItem[];
-  /** One element. */
+  /** A single element. */
   readonly children: ReactElement;
 }
 

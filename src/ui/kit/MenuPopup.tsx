@@ -1,4 +1,4 @@
-// The open menu, wherever it was opened. Always there once loaded, so that the first key finds it listening.
+// Shared popup for all menus. Stays mounted once loaded, so that it handles the first key press.
 import { useEffect, useRef } from 'react';
 import { DropdownMenu } from 'radix-ui';
 import { giveFocusBack, placeAround, type Place } from './focus-back.ts';
@@ -13,7 +13,7 @@ export function MenuPopup() {
   useEffect(() => {
     if (!open) return undefined;
     place.current = placeAround(useMenu.getState().menu?.from ?? null);
-    // It stands where its button was.
+    // Close on resize, because the popup is anchored to the trigger's old position.
     window.addEventListener('resize', closeMenu);
     return () => window.removeEventListener('resize', closeMenu);
   }, [open]);
@@ -49,7 +49,7 @@ export function MenuPopup() {
   );
 }
 
-/** Its button’s; where it was opened on a thing, what it says of that. */
+/** Returns the menu's accessible name: the trigger's label, or else the menu's heading. */
 function nameOf(items: readonly MenuItem[], from: Focusable | null): string {
   const heading = items.find((i) => typeof i === 'object' && 'heading' in i);
   const button = from?.getAttribute('aria-haspopup') === 'menu' ? from.getAttribute('aria-label') : null;

@@ -1,4 +1,4 @@
-// What the person should know, one card each, until dismissed. New ones are said (app/shell/LiveRegion.tsx).
+// Dismissible notice cards. app/shell/LiveRegion.tsx announces new ones to screen readers.
 import { useEffect, useRef, useState } from 'react';
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { Button, IconButton } from './Button.tsx';
@@ -14,12 +14,12 @@ export interface ShownNotice {
 
 interface NoticesProps {
   readonly notices: readonly ShownNotice[];
-  /** Only the newest is in sight. Unless it is an error, it goes by itself once it can have been read. */
+  /** Shows only the newest notice and, unless it is an error, dismisses it after its reading time. */
   readonly passing?: boolean;
   readonly onDismiss: (id: string) => void;
 }
 
-/** Slow readers have the time, too. */
+/** Reading time, set generously for slow readers. */
 const READ_MILLIS = 5_000;
 const READ_MILLIS_A_CHARACTER = 80;
 
@@ -49,12 +49,12 @@ interface NoticeCardProps {
 export function NoticeCard({ notice, passes = false, onDismiss }: NoticeCardProps) {
   const { tone, title, text, action } = notice;
   const [whole, setWhole] = useState(false);
-  // Whoever has opened it reads it.
+  // Keep the latest callback in a ref, so that a new callback does not restart the timer.
   const goes = useRef(onDismiss);
   useEffect(() => {
     goes.current = onDismiss;
   });
-  // A warning, or a button, also needs time for a decision.
+  // Allow extra time for a warning or an action button.
   const millis = (READ_MILLIS + text.length * READ_MILLIS_A_CHARACTER) * (tone === 'info' && action === undefined ? 1 : 3);
   useEffect(() => {
     if (!passes || whole) return undefined;
@@ -67,7 +67,7 @@ export function NoticeCard({ notice, passes = false, onDismiss }: NoticeCardProp
       <Icon className="kit-icon" aria-hidden />
       <div className="kit-notice-text">
         <h3>{title}</h3>
-        {/* A phone shows its first line; a touch shows the rest. */}
+        {/* Phones show only the first line. A tap expands the notice and cancels auto-dismiss. */}
         <p onClick={() => setWhole(!whole)}>{text}</p>
         {action !== undefined && (
           <Button

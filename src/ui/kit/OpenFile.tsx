@@ -1,9 +1,9 @@
-// The file picker for saved runs, scenarios and lessons: one hidden input, opened from the header, the menu and the key.
+// File picker for saved runs, scenarios and lessons: a single hidden input, shared by the header, menus and shortcut.
 import { openTraceFile } from '../state/actions.ts';
 
 const INPUT_ID = 'open-file';
 
-/** Must be called from a press or a key: browsers open a picker for nothing else. */
+/** Must be called from a click or key handler, since browsers require a user gesture to open a picker. */
 export function chooseFile(): void {
   document.getElementById(INPUT_ID)?.click();
 }
@@ -20,7 +20,7 @@ export function OpenFile() {
       onChange={(event) => {
         const input = event.currentTarget;
         const file = input.files?.[0];
-        // The same file may be chosen again after it was mended.
+        // Reset the input so that the same file can be chosen again after it is fixed.
         if (file !== undefined) void openTraceFile(file).finally(() => (input.value = ''));
       }}
     />

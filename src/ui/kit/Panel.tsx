@@ -1,21 +1,21 @@
-// A panel of the page: a card with a header line and a body that fills the rest. Where the shell lets it be closed, the header shows how.
+// Layout containers: panels, cards and sections.
 import { createContext, use, useId, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { IconButton } from './Button.tsx';
 import './panel.css';
 
-/** Set by the shell around each panel: how it is closed; null where it cannot be. */
+/** Callback that closes the enclosing panel, provided by the shell. Null if the panel cannot be closed. */
 export const PanelClose = createContext<(() => void) | null>(null);
 
 export interface PanelProps {
   readonly title: string;
-  /** In place of the title, which is then for screen readers alone. */
+  /** Replaces the visible title. The title remains available to screen readers. */
   readonly heading?: ReactNode;
-  /** One short fact beside the title. */
+  /** Short note next to the title. */
   readonly note?: ReactNode;
-  /** At the right end of the header. */
+  /** Controls at the right end of the header. */
   readonly actions?: ReactNode;
-  /** Without padding and scrolling of its own: for pictures and virtual lists. */
+  /** Removes the body's padding and scrolling, for diagrams and virtual lists. */
   readonly flush?: boolean;
   readonly className?: string;
   readonly children: ReactNode;
@@ -44,7 +44,6 @@ export function Panel({ title, heading, note, actions, flush = false, className,
   );
 }
 
-/** A card inside a panel or a drawer. */
 export function Card({
   title,
   children,
@@ -62,7 +61,7 @@ export function Card({
   );
 }
 
-/** A heading with what belongs to it, inside a drawer or a panel. */
+/** A titled section inside a drawer or panel. */
 export function Section({ title, note, children }: { readonly title: string; readonly note?: ReactNode; readonly children: ReactNode }) {
   const id = useId();
   return (

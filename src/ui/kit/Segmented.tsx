@@ -1,4 +1,4 @@
-// One of a few, side by side. Apart from its kin in Choose.tsx, which are loaded later.
+// Segmented radio control. Separate from ChoiceControls.tsx, which loads lazily.
 import { useId, type ReactNode } from 'react';
 import { RadioGroup } from 'radix-ui';
 import './choose.css';
@@ -6,7 +6,7 @@ import './choose.css';
 export interface Option<T extends string> {
   readonly value: T;
   readonly label: ReactNode;
-  /** For the list of a Select, and as the tooltip-less sentence of a Segmented. */
+  /** Help text for the option, shown in a `Select` list. */
   readonly sentence?: string;
   readonly disabled?: boolean;
 }
@@ -19,7 +19,7 @@ export interface ChooseProps<T extends string> {
   readonly sentence?: string | undefined;
   readonly note?: string | undefined;
   readonly disabled?: boolean;
-  /** The label is for screen readers only. */
+  /** Hides the label visually, keeping it for screen readers. */
   readonly bare?: boolean;
 }
 

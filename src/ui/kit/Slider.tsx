@@ -1,5 +1,5 @@
-// A number with a range: label, value with unit, track, sentence, and the way back to its default. While it is dragged `onChange` is called;
-// `onCommit` when it is let go (or a key was pressed): that is when an input should be made.
+// Labeled slider with help text and a reset button. `onChange` fires while dragging. `onCommit` fires on release or key press, and is the
+// place to send an input.
 import { useId, useMemo, useState } from 'react';
 import { RotateCcw } from 'lucide-react';
 import { Slider as Radix } from 'radix-ui';
@@ -12,17 +12,17 @@ export interface SliderProps {
   readonly min: number;
   readonly max: number;
   readonly step?: number;
-  /** Shown after the value where `format` is not given. */
+  /** Unit shown after the value if `format` is not given. */
   readonly unit?: string;
-  /** The value in words: `5.0 ms`. */
+  /** Formats a value, for example as `5.0 ms`. */
   readonly format?: (value: number) => string;
-  /** 'log': equal ways along the track are equal factors. `min` must be above 0, or the lowest position stands for it. */
+  /** With 'log', equal distances are equal ratios. If `min` is 0, the lowest position represents it. */
   readonly scale?: 'linear' | 'log';
-  /** Where given and different from the value, a reset is offered. */
+  /** Enables a reset button when the value differs from this default. */
   readonly defaultValue?: number;
-  /** One sentence: what it does. */
+  /** One sentence of help text. */
   readonly sentence?: string;
-  /** A word beside the label: `new world`, `n2`. */
+  /** Short note next to the label, such as `new world` or `n2`. */
   readonly note?: string | undefined;
   readonly disabled?: boolean;
   readonly node?: number | undefined;
@@ -111,7 +111,7 @@ interface Track {
   readonly toValue: (position: number) => number;
 }
 
-/** Positions of the thumb are whole numbers; values follow by the scale, rounded to the step and to figures that a person would write. */
+/** Maps between integer thumb positions and values, which are rounded to the step and to readable figures. */
 export function makeTrack({ min, max, step = 1, scale = 'linear' }: Pick<SliderProps, 'min' | 'max' | 'step' | 'scale'>): Track {
   const within = (v: number): number => Math.min(max, Math.max(min, v));
   if (scale === 'linear')
@@ -132,7 +132,7 @@ export function makeTrack({ min, max, step = 1, scale = 'linear' }: Pick<SliderP
   };
 }
 
-// Every position is another value: where rounding makes two of them one, an arrow key would move nothing.
+// Removes duplicates after rounding, so that every arrow key press changes the value.
 function logValues(min: number, max: number, step: number): readonly number[] {
   const low = Math.max(min, step);
   const ratio = Math.log(max / low);
@@ -140,7 +140,7 @@ function logValues(min: number, max: number, step: number): readonly number[] {
   return [...new Set([min, ...between.filter((v) => v > min && v < max), max])];
 }
 
-/** To two figures, and to a multiple of the step. */
+/** Rounds to two significant digits, then to a multiple of the step. */
 function roundTo(value: number, step: number): number {
   return Number((Math.round(Number(value.toPrecision(2)) / step) * step).toPrecision(12));
 }

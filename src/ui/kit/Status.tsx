@@ -1,14 +1,14 @@
-// A sentence that changes by itself, or comes by itself: what an act came to, how far something is. It is said in its turn, with all else (ui/state/speech.ts).
+// Status text whose changes are announced to screen readers through the shared queue (state/announcements.ts).
 import { useEffect, useId, useRef, type ComponentPropsWithoutRef, type RefObject } from 'react';
 import { say, unsay } from '../state/speech.ts';
 
 interface StatusProps extends ComponentPropsWithoutRef<'p'> {
   readonly ref?: RefObject<HTMLElement | null>;
-  /** A div where it holds more than a paragraph. */
+  /** Use 'div' for more than a single paragraph. */
   readonly as?: 'p' | 'div';
-  /** How far something is: said only so often. */
+  /** Throttles announcements, for text that reports progress. */
   readonly progress?: boolean;
-  /** What stands there when it comes is part of the text around it, and only what changes is said. */
+  /** Announces only changes, not the initial text. */
   readonly later?: boolean;
 }
 
@@ -31,5 +31,5 @@ export function Status({ ref, as = 'p', progress = false, later = false, ...rest
   return <Tag ref={element as RefObject<HTMLDivElement | null>} role="status" aria-live="off" {...rest} />;
 }
 
-/** What stands in lines of its own has no spaces between them. */
+/** Uses `innerText`, because `textContent` has no whitespace between block elements. */
 const wordsIn = (element: HTMLElement | null): string => element?.innerText.replace(/\s+/g, ' ') ?? '';

@@ -1,4 +1,4 @@
-// A sentence beside what is pointed at or focused, with its key. Never the only place where something is said.
+// Shows help text and a shortcut on hover or focus. Never put information only in a tooltip.
 import type { FocusEvent, PointerEvent, ReactElement } from 'react';
 import { Slot } from 'radix-ui';
 import type { KeyName } from '../state/keys.ts';
@@ -8,7 +8,7 @@ export interface TooltipProps {
   readonly text: string;
   readonly keys?: KeyName | undefined;
   readonly side?: Tip['side'];
-  /** One element. */
+  /** A single element. */
   readonly children: ReactElement;
 }
 

@@ -1,4 +1,4 @@
-// The tooltip that is shown, wherever it belongs.
+// Shared popup that renders the active tooltip.
 import { useEffect } from 'react';
 import { Tooltip as Radix } from 'radix-ui';
 import { KeyHint } from './KeyHint.tsx';

@@ -1,7 +1,7 @@
-// Where things stand in a small chart: its frame in pixels, an axis of numbers from zero, and an axis of the values of a setting. Pure.
+// Axis scales and label placement for small charts.
 import { scaleLinear, scaleLog, scalePoint, type ScaleLinear } from 'd3-scale';
 
-/** Room for a chart's parts, in pixels. */
+/** Chart size and margins, in pixels. */
 export interface Frame {
   readonly width: number;
   readonly height: number;
@@ -14,13 +14,13 @@ export interface Frame {
 export interface YAxis {
   readonly y: ScaleLinear<number, number>;
   readonly ticks: readonly number[];
-  /** Values above stand at the top, with their number; null: there are none. */
+  /** Larger values are clamped to the top of the chart and labeled. Null if no value is clamped. */
   readonly cap: number | null;
 }
 
 const TICKS = 3;
 
-/** From zero to a round number that holds them all; or to `cap`, where there are larger ones. */
+/** Builds a y axis from zero to a round number above all values, or to `cap` if some values exceed it. */
 export function yAxis(values: readonly (number | null)[], { height, top, bottom }: Frame, cap = Infinity): YAxis {
   const most = Math.max(0, ...values.filter((v) => v !== null));
   const y = scaleLinear([0, most === 0 ? 1 : Math.min(most, cap)], [height - bottom, top]).nice(TICKS);
@@ -29,15 +29,15 @@ export function yAxis(values: readonly (number | null)[], { height, top, bottom 
 
 export interface XAxis {
   readonly x: (value: number | string) => number;
-  /** Values whose labels have room. */
+  /** Values whose labels fit without overlapping. */
   readonly labels: readonly (number | string)[];
   readonly kind: 'linear' | 'log' | 'names';
 }
 
-/** From this ratio on, equal ways are equal factors. */
+/** Minimum max/min ratio at which the axis becomes logarithmic. */
 const LOG_FROM_RATIO = 8;
 
-/** The values of a setting, of several sweeps. `room`: pixels that a label takes. */
+/** Builds an x axis for the values of a swept setting. `labelWidth` returns a label's width in pixels. */
 export function valueAxis(values: readonly (number | string)[], frame: Frame, room: (value: number | string) => number): XAxis {
   const ends: [number, number] = [frame.left, frame.width - frame.right];
   const each = [...new Set(values)];
@@ -53,7 +53,7 @@ export function valueAxis(values: readonly (number | string)[], frame: Frame, ro
   return { x, labels: apart(numbers, x, room), kind: log ? 'log' : 'linear' };
 }
 
-/** Both ends, and of those between as many as do not touch. */
+/** Selects both end labels and as many in between as fit without overlapping. */
 function apart(numbers: readonly number[], x: XAxis['x'], room: (value: number) => number): readonly number[] {
   const last = numbers.at(-1);
   const kept: number[] = [];
@@ -67,7 +67,7 @@ function apart(numbers: readonly number[], x: XAxis['x'], room: (value: number) 
   return kept;
 }
 
-/** Of the values, the one nearest to a place. */
+/** Returns the value whose position is closest to `position`. */
 export function nearest<T>(values: readonly T[], placeOf: (value: T) => number, place: number): T | null {
   let best: T | null = null;
   for (const v of values) if (best === null || Math.abs(placeOf(v) - place) < Math.abs(placeOf(best) - place)) best = v;

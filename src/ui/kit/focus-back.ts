@@ -1,14 +1,14 @@
-// Where the focus goes when what had it is gone: back to what opened it, or to the part of the page that it stood in. The dialogs’ library knows its
-// own triggers only; these open by a key, a menu, or a button far away.
+// Restores focus when the focused element disappears, to the opener or the enclosing region. Radix restores focus only to its own triggers,
+// but these dialogs also open from shortcuts and menus.
 import { useMenu, type Focusable } from './menu.ts';
 
-/** Where the focus was: what had it, and around it whatever else can take it, from the inside out. */
+/** The focused element followed by its focusable ancestors, innermost first. */
 export type Place = readonly Focusable[];
 
-/** What was opened from inside another dialog belongs, after both, to where that was opened. */
+/** Focus chain of each dialog's opener, so that nested dialogs can fall back to it. */
 const openedFrom = new WeakMap<Element, Place>();
 
-/** Parts of the page that a screen reader names. */
+/** Regions that screen readers announce by name. */
 const PARTS = 'section, aside, main, [data-part], [role=dialog], [role=group][aria-label]';
 
 export function placeAround(from: Element | null): Place {
@@ -20,16 +20,16 @@ export function placeAround(from: Element | null): Place {
   return place;
 }
 
-/** To be asked before `opened` takes the focus. */
+/** Records where focus should return to. Call before `opened` takes focus. */
 export function placeOfFocus(opened: Element): Place {
   const focused = document.activeElement;
-  // A menu that closes gives the focus back by itself.
+  // If focus is in a menu, which is closing, use the menu's trigger instead.
   const place = placeAround(focused?.closest('[role=menu]') === null ? focused : (useMenu.getState().menu?.from ?? null));
   openedFrom.set(opened, place);
   return place;
 }
 
-/** To the innermost that still takes it: a button may be gone or disabled by now. */
+/** Focuses the innermost element that is still attached and enabled. */
 export function giveFocusBack(place: Place): void {
   for (const e of place) {
     if (!e.isConnected || e.matches(':disabled')) continue;
@@ -39,10 +39,10 @@ export function giveFocusBack(place: Place): void {
   }
 }
 
-/** Whoever looks after the focus of their own, a dialog say, does so within this time. */
+/** Grace period for components that manage focus themselves, such as dialogs. */
 const PATIENCE_MILLIS = 40;
 
-/** A button that is pressed may be gone, or disabled, by what it does: the focus then stays in the part of the page where it was. */
+/** Moves focus to the enclosing region when the focused element is removed or disabled. */
 export function keepFocus(): void {
   let last: Place = [];
   const isLost = (): boolean => {
@@ -53,7 +53,7 @@ export function keepFocus(): void {
   document.addEventListener('focusin', ({ target }) => {
     last = placeAround(target as Element);
   });
-  // A press beside everything takes the focus away on purpose.
+  // A click elsewhere clears focus deliberately.
   document.addEventListener('pointerdown', () => (last = []), true);
   new MutationObserver(() => {
     if (isLost()) setTimeout(() => isLost() && giveFocusBack(last), PATIENCE_MILLIS);

@@ -1,18 +1,18 @@
-// How numbers are written on the page: one place, so that a time reads the same in every view. Tabular figures do the aligning.
+// Shared number formatting, so that values look the same in every view.
 
 const COUNT = new Intl.NumberFormat('en');
 
-/** `12,431` */
+/** Formats an integer with thousands separators: `12,431`. */
 export const formatCount = (n: number): string => COUNT.format(n);
 
-/** `812 bytes`, `34 kB`, `1.2 MB`. */
+/** Examples: `812 bytes`, `34 kB`, `1.2 MB`. */
 export function formatBytes(bytes: number): string {
   if (bytes < 1000) return `${bytes} bytes`;
   const [n, unit] = bytes < 1_000_000 ? [bytes / 1000, 'kB'] : [bytes / 1_000_000, 'MB'];
   return `${n >= 100 ? formatCount(Math.round(n)) : n.toFixed(1).replace(/\.0$/, '')} ${unit}`;
 }
 
-/** `1/20×`, `0.7×`, `1×`, `25×`. */
+/** Examples: `1/20×`, `0.7×`, `1×`, `25×`. */
 export function formatSpeed(speed: number): string {
   if (speed > 0.55 && speed < 0.95) return `${speed.toFixed(1)}×`;
   return speed < 0.95 ? `1/${trimSpeed(1 / speed)}×` : `${trimSpeed(speed)}×`;
@@ -20,5 +20,5 @@ export function formatSpeed(speed: number): string {
 
 const trimSpeed = (n: number): string => (n >= 9.5 ? String(Math.round(n)) : String(Number(n.toPrecision(2))));
 
-/** The colour of a node, or of a ballot's owner. */
+/** Returns the CSS color of a node, also used for its ballots. */
 export const hueOf = (node: number): string => `var(--n${((node - 1) % 9) + 1})`;

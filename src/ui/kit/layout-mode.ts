@@ -1,28 +1,28 @@
-// Which screen this is. The only place that decides it: by width and height, in units of the root's font size, so that zoom, browser text size and
-// presenter mode count. What follows from it is in the shell's parts and, by `data-mode` and `data-shape`, in their styles.
+// The single source of layout breakpoints. They are measured in rem, so that zoom, browser text size and presenter mode all count. Styles
+// read the result from `data-mode` and `data-shape`.
 import { useSyncExternalStore } from 'react';
 import { closeDrawer } from '../state/choices.ts';
 
 /**
- * phone: the stage, and one panel with tabs · tablet, upright: the stage over two panels · desk: the stage beside the log over the events · wide: the
- * inspector beside the events.
+ * `phone`: the stage and one tabbed panel. `tablet` (portrait): the stage above two panels. `desk`: the stage next to the log and events.
+ * `wide`: also shows the inspector next to the events.
  */
 export type LayoutMode = 'phone' | 'tablet' | 'desk' | 'wide';
 
-/** Of a phone. upright: one above the other · lying: beside one another · low: upright, and higher than the window, so that the page is scrolled. */
+/** Phone layout. `upright`: stacked. `lying`: side by side. `low`: stacked and taller than the window, so the page scrolls. */
 export type PhoneShape = 'upright' | 'lying' | 'low';
 
-/** Two columns need so much. */
+/** Minimum width for two columns. */
 const LYING_FROM_REM = 34;
-/** Stage, panel and everything that is always there, one above the other. */
+/** Minimum height for the stage, one panel and the fixed bars without scrolling. */
 const UPRIGHT_FROM_REM = 34;
-/** An upright window as wide as this has room for two panels under the stage. */
+/** Minimum portrait width for two panels below the stage. */
 const TABLET_FROM_REM = 44;
-/** The log over the events, and what is always there. */
+/** Minimum size for the log above the events, plus the fixed bars. */
 const DESK_FROM_REM = { width: 60, height: 34 };
-/** An upright window as wide as this is a desk’s. */
+/** A portrait window at least this wide uses the desktop layout. */
 const UPRIGHT_DESK_FROM_REM = 80;
-/** Above presenter mode at 1920 px, which has 96. */
+/** Just above 96 rem, the width of a 1920 px window in presenter mode. */
 const WIDE_FROM_REM = 100;
 
 export function modeFor(width: number, height: number): LayoutMode {
@@ -36,7 +36,7 @@ export function shapeFor(width: number, height: number): PhoneShape {
   return height < UPRIGHT_FROM_REM ? 'low' : 'upright';
 }
 
-/** So many nodes need a higher stage on a phone. */
+/** Classifies the node count, since more nodes need a taller stage on phones. */
 export const crowding = (nodes: number): 'most' | 'many' | undefined => (nodes > 8 ? 'most' : nodes > 6 ? 'many' : undefined);
 
 const inRem = <T>(decide: (width: number, height: number) => T): T => {
@@ -45,7 +45,7 @@ const inRem = <T>(decide: (width: number, height: number) => T): T => {
 };
 const readMode = (): LayoutMode => inRem(modeFor);
 const readShape = (): PhoneShape => inRem(shapeFor);
-/** On a slide there are only the stage and the bar under it: the bar’s width is what counts. */
+/** An embedded slide has only the stage and the bar below it, so only the width matters. */
 const readSlideMode = (): LayoutMode => inRem((width) => modeFor(width, Infinity));
 
 function subscribe(changed: () => void): () => void {
@@ -61,7 +61,7 @@ function subscribe(changed: () => void): () => void {
 
 export const isPhone = (): boolean => readMode() === 'phone';
 
-/** After an act in a drawer whose outcome is seen on the stage: a phone’s drawer lies over it. */
+/** Closes the drawer on phones, where it covers the stage. Call after a drawer action whose result appears on the stage. */
 export function uncoverStage(): void {
   if (isPhone()) closeDrawer();
 }

@@ -1,5 +1,4 @@
-// The one menu that may be open: what is in it and where it hangs. The list itself (MenuPopup.tsx) is loaded after the first frame, or
-// with the first menu: nothing of it is on the first screen.
+// State of the single open menu. The popup (MenuPopup.tsx) loads after the first frame or on first use.
 import type { LucideIcon } from 'lucide-react';
 import { create } from 'zustand';
 import type { KeyName } from '../state/keys.ts';
@@ -12,7 +11,7 @@ export type MenuItem =
       readonly keys?: KeyName | undefined;
       readonly danger?: boolean;
       readonly disabled?: boolean;
-      /** For items of which one holds. */
+      /** Marks the selected item in a group of alternatives. */
       readonly checked?: boolean;
       readonly run: () => void;
     }
@@ -22,16 +21,16 @@ export type MenuItem =
 export interface OpenMenu {
   readonly items: readonly MenuItem[];
   readonly align: 'start' | 'center' | 'end';
-  /** What it hangs below, in pixels of the window; without extent for a menu at the pointer. */
+  /** Anchor rectangle in viewport pixels. Has zero size for a context menu. */
   readonly at: { readonly left: number; readonly top: number; readonly width: number; readonly height: number };
-  /** Gets the focus back; a screen reader hears its name as the menu’s. */
+  /** Element that regains focus on close. Its label also names the menu for screen readers. */
   readonly from: Focusable | null;
 }
 
-/** A node on the stage is drawn, and takes the focus like a button. */
+/** Includes SVG elements, because nodes on the stage are focusable. */
 export type Focusable = HTMLElement | SVGElement;
 
-/** `menu` stays while it closes. */
+/** `menu` keeps its value while the menu closes. */
 export const useMenu = create<{ readonly open: boolean; readonly menu: OpenMenu | null }>()(() => ({ open: false, menu: null }));
 
 export const openMenu = (menu: OpenMenu): void => useMenu.setState({ open: true, menu });

@@ -1,4 +1,3 @@
-// Whether the person wants less to move, as it changes.
 import { useSyncExternalStore } from 'react';
 
 const REDUCED = '(prefers-reduced-motion: reduce)';

@@ -1,5 +1,5 @@
-// The one tooltip that may be shown, and when: after a moment, at once where another was there just before, as long as the pointer is on the thing or on
-// the tooltip itself. The picture (TooltipPopup.tsx) is loaded after the first frame.
+// State of the single visible tooltip. It opens after a delay and stays while the pointer is on the trigger or the tooltip. The popup
+// (TooltipPopup.tsx) loads after the first frame.
 import { create } from 'zustand';
 import type { KeyName } from '../state/keys.ts';
 
@@ -13,9 +13,9 @@ export interface Tip {
 export const useTip = create<{ readonly tip: Tip | null }>()(() => ({ tip: null }));
 
 const DELAY_MILLIS = 450;
-/** So soon after another one it comes at once. */
+/** A tooltip opens without delay if another closed within this time. */
 const NEXT_MILLIS = 250;
-/** For the way from the thing to its tooltip. */
+/** Close delay that lets the pointer move from the trigger to the tooltip. */
 const LEAVE_MILLIS = 120;
 
 const watch = { timer: 0, hiddenAt: Number.NEGATIVE_INFINITY };
@@ -43,5 +43,5 @@ export function pointAway(): void {
   watch.timer = window.setTimeout(hideTip, LEAVE_MILLIS);
 }
 
-/** The pointer has reached the tooltip. */
+/** Cancels the pending close when the pointer enters the tooltip. */
 export const keepTip = (): void => window.clearTimeout(watch.timer);

@@ -1,4 +1,4 @@
-// The width of an element, its font size and the root's, as they change.
+// Tracks an element's width, its font size and the root font size, in pixels.
 import { useEffect, useState, type RefObject } from 'react';
 
 export interface Measured {

@@ -1,5 +1,4 @@
-// What the person can do, as plain functions: each asks the engine, and resolves when it is done. A refusal becomes a notice with the
-// engine's own sentence, next to nothing else; none of these rejects.
+// User actions. Each sends an engine request and resolves when it completes. None of them rejects: an error is shown as a notice.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
 import type { MembershipPolicy } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
@@ -17,15 +16,15 @@ import { forgetTrail, leave, takeBack } from './trail.ts';
 
 export const MIN_SPEED = 0.01;
 export const MAX_SPEED = 100;
-/** Steps that may wait for the engine: a key held down must not queue a minute of them. */
+/** Limits pending steps, so that holding down a key does not build a long queue. */
 const MAX_STEPS_WAITING = 2;
 
-/** Makes the request; a refusal is shown under `title`. Resolves with the reply, or null where it failed. */
+/** Runs a request and shows any error as a notice titled `title`. Resolves with the reply, or null on failure. */
 export async function attempt<T>(title: string, request: () => Promise<T>, tone: 'error' | 'info' = 'error'): Promise<T | null> {
   try {
     return await request();
   } catch (error) {
-    // A lost engine has a notice of its own.
+    // A lost engine is reported by a separate notice.
     if (!(error instanceof EngineLost)) showNotice({ id: `refused:${title}`, tone, title, text: sentenceOf(error) });
     return null;
   }
@@ -33,15 +32,13 @@ export async function attempt<T>(title: string, request: () => Promise<T>, tone:
 
 export const sentenceOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-// Time ------------------------------------------------------------------------------------------------------------------
-
 export async function play(speed = useRunState.getState().speed): Promise<void> {
-  // What stands in a page of its own is a recording: it ends where it ends, and only playing once more goes on from there.
+  // A standalone page is a recording, so playback pauses at its end. Playing again continues from there.
   const until = useChoices.getState().lecture === 'off' ? {} : await untilNextCue();
   await attempt('It does not play', () => engine.request('play', { speed, toTip: alone !== null, ...until }), 'info');
 }
 
-/** In a lecture it stands still at the next cue, where something is said or asked. */
+/** Returns the option that pauses a lecture's playback at the next cue. */
 async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
   const { bookmarkAfter } = await import('./bookmarks-on-way.ts');
   const { run } = useRunState.getState();
@@ -76,7 +73,7 @@ export async function step(unit: StepUnit, direction: 1 | -1): Promise<void> {
   }
 }
 
-/** Takes back the last step, of whatever kind it was; where there is none, one event. */
+/** Reverts the last step, whatever its unit. If there is none, steps back one event. */
 export async function stepBack(): Promise<void> {
   if (steps.waiting >= MAX_STEPS_WAITING) return;
   steps.waiting++;
@@ -84,7 +81,7 @@ export async function stepBack(): Promise<void> {
   if (back === false) await step('event', -1);
 }
 
-/** On to the next event that a person would want to see. */
+/** Steps to the next landmark event. */
 export const hurry = (): Promise<void> => step('landmark', 1);
 
 const sendSeek = makeLatest((to: { event: EventNumber } | { at: Micros }) =>
@@ -97,18 +94,16 @@ export async function seek(event: EventNumber): Promise<void> {
 export async function seekTime(at: Micros): Promise<void> {
   await attempt('That moment cannot be shown', () => sendSeek({ at: Math.round(at) }));
 }
-/** To the tip of the branch, where playing makes new events. */
+/** Seeks to the tip of the branch, where playback creates new events. */
 export async function toTip(): Promise<void> {
   const run = useRunState.getState().run;
   if (run !== null) await seek(run.tipEvent);
 }
 
-// Acts ------------------------------------------------------------------------------------------------------------------
-
-/** An act at the moment shown. In the past it forks, and says so. */
+/** Applies an input at the displayed state. In the past, this forks a branch and shows a notice. */
 export const input = (act: Input): Promise<void> => inputs([act]);
 
-/** What one press does by several inputs: one undo takes all of it back. */
+/** Applies several inputs as one action, so that one undo reverts them all. */
 export async function inputs(acts: readonly Input[]): Promise<void> {
   let joined = false;
   for (const act of acts) {
@@ -139,18 +134,18 @@ export const campaign = (node: NodeId): Promise<void> => input({ kind: 'campaign
 export const partition = (groups: readonly (readonly NodeId[])[]): Promise<void> => input({ kind: 'partition', groups });
 export const heal = (): Promise<void> => input({ kind: 'heal' });
 export const dropFlight = (flight: number): Promise<void> => input({ kind: 'drop', flight });
-/** By 20 ms. */
+/** Delays an in-flight message by 20 ms. */
 export const delayFlight = (flight: number): Promise<void> => input({ kind: 'delay', flight, byMicros: 20_000 });
 export const duplicateFlight = (flight: number): Promise<void> => input({ kind: 'duplicate', flight });
 export const holdFlight = (flight: number): Promise<void> => input({ kind: 'hold', flight });
-/** It arrives now; where the run stands still, up to its arrival. */
+/** Delivers an in-flight message now. If paused, also steps to its arrival. */
 export async function deliverFlight(flight: number): Promise<void> {
   await input({ kind: 'deliver', flight });
   if (!useRunState.getState().playing) await step('message', 1);
 }
 export const sendCommand = (operation: Operation, to?: NodeId, mode?: ReadMode): Promise<void> =>
   input({ kind: 'command', operation, ...(to === undefined ? {} : { to }), ...(mode === undefined || mode === 'log' ? {} : { mode }) });
-/** Past a violation that has stopped the run. */
+/** Continues a run that was stopped by a violation. */
 export const goOnAnyway = (): Promise<void> => input({ kind: 'go-on' });
 export const setField = (field: FieldName, value: number | string | boolean): Promise<void> => input({ kind: 'set', field, value });
 export const setNodeSync = (node: NodeId, micros: Micros | null): Promise<void> => input({ kind: 'set-node-sync', node, micros });
@@ -165,7 +160,7 @@ export const reconfigure = (members: readonly NodeId[], policy: MembershipPolicy
   input({ kind: 'reconfigure', members, policy });
 export const cancelReconfigure = (): Promise<void> => input({ kind: 'cancel-reconfigure' });
 
-/** D8: a node whose disk cannot be trusted leaves, and a new one with an empty disk comes in its place. */
+/** Replaces a node whose disk cannot be trusted with a new node that has an empty disk (D8). */
 export async function rejoin(damaged: NodeId, policy: MembershipPolicy): Promise<void> {
   const frame = useRunState.getState().frame;
   if (frame === null || frame.members === undefined) return;
@@ -182,8 +177,8 @@ export async function undo(): Promise<void> {
 }
 
 /**
- * Every node loses its memory and what it had not synced. With a stored run the engine itself is killed where it stands, and every node
- * comes back from its stored disk alone; a run in memory would be gone with its engine, so there the power fails inside it.
+ * Makes every node lose its memory and unsynced writes. For a stored run, the worker is killed and every node recovers from its stored
+ * disk. An in-memory run would be lost with its worker, so the failure is only simulated.
  */
 export async function powerFailure(): Promise<void> {
   if (useRunState.getState().run?.storage.kind !== 'indexeddb') return input({ kind: 'power-failure' });
@@ -200,8 +195,6 @@ export async function powerFailure(): Promise<void> {
     action: { label: 'Undo', run: () => void undo() },
   });
 }
-
-// Branches --------------------------------------------------------------------------------------------------------------
 
 export async function switchBranch(branch: number): Promise<void> {
   await attempt('The branch was not opened', () => engine.request('switch-branch', { branch }));
@@ -226,15 +219,13 @@ export async function removeBranch(branch: number): Promise<void> {
 export async function restoreBranches(): Promise<void> {
   await attempt('The branch is not there again', () => engine.request('restore-branches'));
 }
-/** Shows the moment just after an event of any branch. */
+/** Switches to a branch and seeks to just after `event`. */
 export async function showOn(branch: number, event: EventNumber): Promise<void> {
   await switchBranch(branch);
   await seek(event);
 }
 
-// Looking ---------------------------------------------------------------------------------------------------------------
-
-/** What is pressed on the stage has no words of its own there: on a phone its tab comes forward. */
+/** Selection kinds that have no details on the stage. On a phone, selecting one opens the inspector tab. */
 const ON_STAGE: readonly Selection['kind'][] = ['node', 'flight', 'client'];
 
 export function select(selection: Selection | null): void {
@@ -243,19 +234,19 @@ export function select(selection: Selection | null): void {
     if (selection !== null && ON_STAGE.includes(selection.kind)) c.phoneTab = 'inspector';
   });
 }
-/** A message is found again after it has ended its way by the event that sent it. */
+/** Records the sending event, so that a selected message can be found after it is delivered or lost. */
 function withSender(selection: Selection | null): Selection | null {
   if (selection?.kind !== 'flight' || selection.sentBy !== undefined) return selection;
   const sentBy = useRunState.getState().frame?.flights.find((f) => f.id === selection.flight)?.sentBy;
   return sentBy === undefined ? selection : { ...selection, sentBy };
 }
-/** Where what is pressed has its words beside it: no other tab comes forward. */
+/** Sets the selection without switching tabs, for views that show the details themselves. */
 export function selectHere(selection: Selection | null): void {
   useChoices.setState((c) => {
     c.selection = selection;
   });
 }
-/** How the node came back from its disk at the event, step by step, wherever the inspector is. */
+/** Opens the inspector on a node's recovery from disk at `event`. */
 export function showRecovery(node: NodeId, event: EventNumber): void {
   setPanelOpen('inspector', true);
   useChoices.setState((c) => {

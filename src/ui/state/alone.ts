@@ -1,16 +1,16 @@
-// What this page holds, where it is a stand-alone page: the run that was put into it, how it opens, and its own text, from which other pages
-// are made. Read once, before anything is drawn; null in the page that a server gives.
+// Reads the data embedded in a standalone page: its run, its opening options and its own HTML, from which other pages are exported. Read
+// once before rendering.
 import type { EventNumber } from '../../base/units.ts';
 import { RUN_ELEMENT } from '../../core/trace/stand-alone.ts';
 
 export interface Alone {
-  /** The trace as it stands in the page; null where the page was made without one. */
+  /** The embedded trace text, or null if the page has none. */
   readonly trace: string | null;
-  /** The moment at which it opens; null: at the start, playing. */
+  /** The event to open at. Null starts playback from the beginning. */
   readonly event: EventNumber | null;
-  /** It opens with stage and time only. */
+  /** Whether to open in embed mode, with only the stage and timeline. */
   readonly embed: boolean;
-  /** The page’s text as it was made. */
+  /** The page's original HTML. */
   readonly source: string;
 }
 
@@ -27,22 +27,21 @@ function findAlone(): Alone | null {
   };
 }
 
-/** Without what the page's own start has put in: the code and the styles, unpacked. */
+/** Serializes the page without the code and styles that were unpacked at startup. */
 function sourceOf(root: HTMLElement): string {
   const copy = root.cloneNode(true) as HTMLElement;
   for (const unpacked of copy.querySelectorAll('[data-unpacked]')) unpacked.remove();
-  // A parser puts white space after the end into the body; it would grow from page to page.
+  // The parser moves trailing whitespace into the body, where it would accumulate with each export.
   return `<!doctype html>\n${copy.outerHTML.replace(/\s*<\/body>\s*<\/html>$/, '\n</body>\n</html>')}\n`;
 }
 
-/** Whether an address asks for stage and time only: `#embed`. */
+/** Returns whether a URL fragment requests embed mode (`#embed`). */
 export const asksEmbed = (hash: string): boolean => new URLSearchParams(hash.replace(/^#/, '')).has('embed');
 
 export const alone: Alone | null = typeof document === 'undefined' ? null : findAlone();
 
-/** In the address of the window for the projector (projector-window.ts). */
+/** URL fragment of the projector window (projector-window.ts). */
 export const PROJECTOR_HASH = '#projector';
 export const opensAsProjector: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
-/** How this page opens. */
 export const opensEmbedded: boolean = alone?.embed === true || (typeof location !== 'undefined' && asksEmbed(location.hash));

@@ -1,5 +1,5 @@
-// Bookmarks and notes from the page's side: going from one bookmark to the next, and changing what is written. What is typed is kept as it is
-// typed; what is removed can be put back from the notice that says so. Loaded when first wanted.
+// Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notice. Loaded
+// lazily.
 import { create } from 'zustand';
 import type { EventNumber } from '../../base/units.ts';
 import { bookmarkOf, type Bookmark, type BookmarkQuestion } from '../../core/history/about.ts';
@@ -13,7 +13,7 @@ import { showNotice, useRunState } from './run-state.ts';
 
 const MAX_TITLE = 120;
 
-/** The bookmark whose words are in the dialog. */
+/** The bookmark being edited in the dialog. */
 export const useEdited = create<{ readonly place: Place | null }>()(() => ({ place: null }));
 
 export interface Place {
@@ -21,7 +21,7 @@ export interface Place {
   readonly event: EventNumber;
 }
 
-/** Shows its moment, on its branch where another one is shown. */
+/** Seeks to a bookmark, switching branches if necessary. */
 export async function goToBookmark({ branch, event }: Place): Promise<void> {
   const { run } = useRunState.getState();
   if (run !== null && !isOnWay(run, { branch, event })) await switchBranch(branch);
@@ -47,7 +47,7 @@ export async function walkBookmarks(direction: 1 | -1): Promise<void> {
   });
 }
 
-/** A bookmark at the moment that is shown, safe at once, and its words in the dialog; or the words of the one that is there. */
+/** Opens the editor for the bookmark at the displayed event, first creating and storing one if necessary. */
 export async function bookmarkHere(): Promise<void> {
   const { run, frame, playing } = useRunState.getState();
   const current = run?.branches.find((b) => b.current);
@@ -69,14 +69,14 @@ export function edit({ branch, event }: Place): void {
   openDialog('bookmark');
 }
 
-/** What is typed of a bookmark. */
+/** The editable fields of a bookmark. */
 export interface Words {
   readonly title: string;
   readonly text: string;
   readonly question: BookmarkQuestion | null;
 }
 
-/** Other words; an empty title leaves the old one, and a question that asks nothing yet is none. */
+/** Saves a bookmark's fields. An empty title keeps the old title, and an empty question is omitted. */
 export async function keepBookmark(b: Bookmark, { title, text, question }: Words): Promise<void> {
   const asked = question === null ? null : tidied(question);
   const bookmark: Bookmark = {
@@ -91,7 +91,7 @@ export async function keepBookmark(b: Bookmark, { title, text, question }: Words
   await attempt('The bookmark stays as it was', () => saveRunText(run, bookmark));
 }
 
-/** Without what is empty; null where nothing is asked. */
+/** Removes empty answers. Returns null if the question text is empty. */
 function tidied({ ask, answers, why }: BookmarkQuestion): BookmarkQuestion | null {
   if (line(ask) === '') return null;
   return { ask: line(ask), answers: answers.flatMap((a) => (line(a.text) === '' ? [] : [{ ...a, text: line(a.text) }])), why: line(why) };
@@ -123,5 +123,5 @@ export async function keepAbout(run: RunFrame, title: string, author: string, no
 
 const line = (text: string): string => clean(text.replaceAll(/\s+/g, ' ')).trim();
 
-/** Text pasted from elsewhere may carry what nobody sees: control characters, and halves of characters. */
+/** Removes control characters and lone surrogates, which pasted text may contain. */
 export const clean = (text: string): string => text.replace(/[^\P{Cc}\n\t]|\p{Surrogate}/gu, '');

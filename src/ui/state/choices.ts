@@ -1,5 +1,5 @@
-// What the person chose: selection, what is pointed at, panels, theme. What should outlive the page is kept on this device, and checked
-// when it is read again: a stored value that does not fit is left out, never trusted.
+// UI state: selection, hover, panels and theme. Preferences are persisted on this device and validated when read; invalid values are
+// ignored.
 import { create } from 'zustand';
 import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, NodeId, Slot } from '../../base/units.ts';
@@ -8,18 +8,18 @@ import { opensAsProjector, opensEmbedded } from './alone.ts';
 import type { Item } from '../../features/lessons/state/content-items.ts';
 import { readPreferences, savePreferences, type Kept } from './kept.ts';
 
-/** One thing selected, in all views. It survives stepping: it is named by identity, not by place. */
+/** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
 export type Selection =
   | { readonly kind: 'node'; readonly node: NodeId }
-  /** `sentBy`: by which it is found when it is not under way. */
+  /** `sentBy` locates the message once it is no longer in flight. */
   | { readonly kind: 'flight'; readonly flight: number; readonly sentBy?: EventNumber }
   | { readonly kind: 'slot'; readonly slot: Slot; readonly node: NodeId | null }
   | { readonly kind: 'event'; readonly event: EventNumber }
   | { readonly kind: 'client'; readonly client: ClientId }
-  /** How the node came back from its disk at the event. */
+  /** A node's recovery from disk at `event`. */
   | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
 
-/** The drawers of the rail; null: closed. */
+/** Name of a drawer opened from the side rail. */
 export type Drawer = NonNullable<Kept['drawer']>;
 export const DRAWERS: readonly Drawer[] = [
   'lessons',
@@ -35,16 +35,16 @@ export const DRAWERS: readonly Drawer[] = [
   'help',
 ];
 
-/** The panels beside the stage that can be closed and brought back. */
+/** A closable panel next to the stage. */
 export type PanelName = 'log' | 'events' | 'inspector';
 export const PANELS: readonly PanelName[] = ['log', 'events', 'inspector'];
 
-/** What stands under the stage on a phone; where no lesson is under way, the log in its place. */
+/** The tab below the stage on a phone. Without an active lesson, `lesson` shows the log. */
 export type PhoneTab = 'lesson' | 'log' | 'space-time' | 'events' | 'inspector';
-/** What stands above a lesson on a phone. */
+/** The view above a lesson on a phone. */
 export type PhoneView = 'stage' | 'log' | 'space-time' | 'events';
 
-/** What is pointed out: a part of the page, and in it some nodes, slots or clients (none: the whole part). */
+/** A highlighted panel, and the nodes, slots or clients highlighted in it. Empty lists highlight the whole panel. */
 export interface Lit {
   readonly panel: string;
   readonly nodes: readonly NodeId[];
@@ -59,7 +59,7 @@ export interface Choices extends Kept {
   recalled: Record<string, Item<'recall'>>;
   practised: Record<string, Item<'practice'>>;
   selection: Selection | null;
-  /** The command (`c1#7`) whose way is lit in all views, or ''. */
+  /** The hovered command, such as `c1#7`, whose path is highlighted in all views. '' if none. */
   hoverCommand: string;
   /** The message under the pointer. */
   hoverFlight: number | null;
@@ -68,13 +68,12 @@ export interface Choices extends Kept {
   logFirst: Slot | null;
   phoneTab: PhoneTab;
   phoneView: PhoneView;
-  /** How close the space–time diagram is looked at, px a millisecond; null: as it thinks fit. */
+  /** Zoom of the space-time diagram in pixels per millisecond. Null means automatic. */
   diagramScale: number | null;
-  /** Stage and time only: for slides. */
+  /** Embed mode: show only the stage and timeline, for slides. */
   embed: boolean;
   /**
-   * desk: a lecture is given, and its notes stand beside the stage · hall: this window shows what the class sees · projector: the same, as another
-   * window says.
+   * `desk`: presenter view, with notes next to the stage. `hall`: audience view. `projector`: audience view controlled by another window.
    */
   lecture: 'off' | 'desk' | 'hall' | 'projector';
   dialog:
@@ -95,16 +94,16 @@ export interface Choices extends Kept {
     | 'handouts'
     | 'other-log'
     | null;
-  /** The session of the run whose assignment was closed; '': none. */
+  /** Session ID of the run whose assignment sheet was closed, or ''. */
   hiddenSheet: string;
-  /** What the dialog of that name shows. */
+  /** Contents of the `link` and `rules` dialogs. */
   link: string;
   rules: readonly string[];
-  /** A comparison as an address says it (features/what-if/model/ask-text.ts); '': none. */
+  /** The what-if comparison in URL syntax (features/what-if/model/ask-text.ts), or ''. */
   whatIf: string;
-  /** What a lesson asks to be looked at. */
+  /** The elements that the lesson highlights. */
   lit: Lit | null;
-  /** A lesson tells, at its stop, what the check found: it is part of the lesson. */
+  /** True if the lesson's current stop explains the violation, so the violation is expected. */
   told: boolean;
 }
 
@@ -151,7 +150,7 @@ export const useChoices = create<Choices>()(
 );
 useChoices.subscribe(savePreferences);
 
-/** Opens the drawer, or closes it where it is open. */
+/** Opens the drawer, or closes it if it is already open. */
 export function toggleDrawer(drawer: Drawer): void {
   useChoices.setState((c) => {
     c.drawer = c.drawer === drawer ? null : drawer;
@@ -164,7 +163,7 @@ export function closeDrawer(): void {
   });
 }
 
-/** What is beside the cluster goes; how far the person came in the lesson is kept. */
+/** Closes the lesson. The user's progress is kept. */
 export function leaveLesson(): void {
   useChoices.setState((c) => {
     c.lesson = '';
@@ -178,10 +177,10 @@ export function openDialog(dialog: NonNullable<Choices['dialog']>): void {
   });
 }
 
-/** A comparison in an address. */
+/** Formats a what-if comparison as a URL parameter. */
 export const whatIfPart = (whatIf: string): string => (whatIf === '' ? '' : `&what-if=${encodeURIComponent(whatIf)}`);
 
-/** What the rules with these codes say. */
+/** Opens the dialog that explains the rules with these codes. */
 export function openRules(codes: readonly string[]): void {
   useChoices.setState((c) => {
     c.rules = [...codes];
@@ -195,7 +194,7 @@ export function closeDialog(): void {
   });
 }
 
-/** The log, or the space–time diagram in its place. */
+/** Shows the log or the space-time diagram next to the stage. */
 export function showBeside(beside: Choices['beside']): void {
   useChoices.setState((c) => {
     c.beside = beside;
@@ -203,7 +202,7 @@ export function showBeside(beside: Choices['beside']): void {
   showOnPhone(beside);
 }
 
-/** On a phone: above the lesson, or where there is none, in its tab. */
+/** On a phone, shows the view above the lesson, or in its own tab if there is no lesson. */
 export function showOnPhone(view: PhoneView): void {
   useChoices.setState((c) => {
     c.phoneView = view;
@@ -211,7 +210,7 @@ export function showOnPhone(view: PhoneView): void {
   });
 }
 
-/** On a phone: what is read comes forward, and the cluster above it. */
+/** On a phone, selects the lesson tab with the stage above it. */
 export function readOnPhone(): void {
   useChoices.setState((c) => {
     c.phoneTab = 'lesson';
@@ -219,7 +218,6 @@ export function readOnPhone(): void {
   });
 }
 
-/** Closes a panel, or brings it back. */
 export function setPanelOpen(panel: PanelName, open: boolean): void {
   useChoices.setState((c) => {
     c.closed = c.closed.filter((p) => p !== panel);
@@ -229,7 +227,7 @@ export function setPanelOpen(panel: PanelName, open: boolean): void {
 
 const THEMES = ['system', 'light', 'dark'] as const;
 
-/** system → light → dark → system. */
+/** Cycles through the system, light and dark themes. */
 export function nextTheme(): void {
   useChoices.setState((c) => {
     c.theme = THEMES[(THEMES.indexOf(c.theme) + 1) % THEMES.length]!;
@@ -242,7 +240,7 @@ export function togglePresenter(): void {
   });
 }
 
-/** Stage and time only, or the whole page. */
+/** Turns embed mode, which shows only the stage and timeline, on or off. */
 export function setEmbed(embed: boolean): void {
   useChoices.setState((c) => {
     c.embed = embed;

@@ -1,5 +1,5 @@
-// Joins the engine to the stores and to the frame source, and says in notices what happens to it.
-//   worker → Engine → (frame) FrameSource → painters, useRunState · (run, notice) useRunState
+// Connects the engine to the stores and the frame source, and reports engine state changes as notices. Frames go through `FrameSource` to
+// the painters and `useRunState`; run updates and notices go directly to `useRunState`.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { comparingGoesOn } from '../../features/branches/state/comparing.ts';
 import { engine, type WorkerLike } from './engine.ts';
@@ -12,19 +12,19 @@ import { shownNow } from './leaving.ts';
 import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
 import { TrueSpeed } from './true-speed.ts';
 
-/** Paints frames in this window. `painted`: one is on the screen, and the next may come. */
+/** Starts painting frames in this window. `painted` is called when a frame is on screen and the next may be sent. */
 export function paintWith(painted: () => void): void {
   frameSource.connect({
     schedule: pacedFrames(browserFrames()),
     now: () => performance.now(),
-    // Whoever plays says how fast; while it stands still, the speed is the one that was chosen here.
+    // During playback, the speed comes from the frame. While paused, keep the speed selected locally.
     publish: ({ frame, playing, speed, live }) => useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) }),
     painted,
     onPaintError: reportDisplayError,
   });
 }
 
-/** Resolves when a run is there to be shown: where the start fails, that is when the person has found a way out. */
+/** Starts the engine and resolves once a run is ready. If startup fails, resolves after the user recovers from it. */
 export function connectEngine(makeWorker: () => WorkerLike, fallback: Fallback): Promise<void> {
   paintWith(() => void engine.request('painted').catch(() => undefined));
   const started = new Promise<void>((resolve) => {
@@ -34,14 +34,14 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: Fallback):
       resolve();
     });
   });
-  // A start that fails is told to the listener.
+  // A failed start is reported through the listener.
   engine
     .begin(makeWorker, listener, () => ({ fallback, powerFailure: false, ...startFrom(useRunState.getState().run, shownNow()) }))
     .catch(() => undefined);
   return started;
 }
 
-/** When the run that is being opened was first heard of. */
+/** Time and event count of the first progress report, used to estimate the remaining time. */
 const opening = { since: 0, from: 0 };
 
 function openingGoesOn(progress: OpeningProgress | null): void {

@@ -1,5 +1,3 @@
-// Starts the download of a file made in the page.
-
 export function download(name: string, text: string, type = 'application/json'): void {
   downloadFile(name, new Blob([text], { type }));
 }
@@ -12,6 +10,6 @@ export function downloadFile(name: string, file: Blob): void {
   document.body.append(link);
   link.click();
   link.remove();
-  // The browser has begun to read the blob by then; a URL revoked at once cancels the download in some.
+  // Revoking the URL immediately cancels the download in some browsers.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { FromWorker, ToWorker } from '../../runtime/host/protocol.ts';
 import { Engine, EngineLost, Refused, type WorkerLike } from './engine.ts';
 
-/** A worker's end of the wire: answers when told to. */
+/** A fake worker whose replies are sent by the test. */
 class Wire implements WorkerLike {
   readonly got: ToWorker[] = [];
   terminated = false;
@@ -43,8 +43,8 @@ function setUp() {
 
 afterEach(() => vi.useRealTimers());
 
-describe('Engine', () => {
-  it('starts the worker with the fallback, and is ready when that is answered', async () => {
+describe('EngineClient', () => {
+  it('starts the worker with the fallback and becomes ready on its reply', async () => {
     const { engine, wires, states, begun } = setUp();
     expect(wires[0]!.got[0]).toMatchObject({ type: 'start', ...START });
     wires[0]!.answer('start');
@@ -53,7 +53,7 @@ describe('Engine', () => {
     engine.end();
   });
 
-  it('matches replies to requests by number, in any order, and rejects a refusal with the sentence', async () => {
+  it("matches out-of-order replies by ID, and rejects with the worker's error message", async () => {
     const { engine, wires, begun } = setUp();
     wires[0]!.answer('start');
     await begun;
@@ -67,7 +67,7 @@ describe('Engine', () => {
     engine.end();
   });
 
-  it('takes a worker that no longer answers for dead, and starts another from the stored run', async () => {
+  it('replaces an unresponsive worker and resumes the stored run', async () => {
     const { engine, wires, states, begun } = setUp();
     wires[0]!.answer('start');
     await begun;
@@ -83,7 +83,7 @@ describe('Engine', () => {
     engine.end();
   });
 
-  it('finds a worker that was killed while nothing was asked', async () => {
+  it('detects a worker that was killed while idle', async () => {
     const { engine, wires, begun } = setUp();
     wires[0]!.answer('start');
     await begun;
@@ -92,7 +92,7 @@ describe('Engine', () => {
     engine.end();
   });
 
-  it('is patient with the start of a long run', async () => {
+  it('allows a longer timeout during startup', async () => {
     const { engine, wires, begun } = setUp();
     begun.catch(() => undefined);
     await vi.advanceTimersByTimeAsync(60_000);
@@ -100,7 +100,7 @@ describe('Engine', () => {
     engine.end();
   });
 
-  it('gives up after several deaths in a row, and can be started again by hand', async () => {
+  it('stops after repeated crashes, and can be restarted manually', async () => {
     const { engine, wires, states, begun } = setUp();
     begun.catch(() => undefined);
     for (let i = 0; i < 4; i++) {
@@ -116,7 +116,7 @@ describe('Engine', () => {
     engine.end();
   });
 
-  it('kills the worker for a power failure, and says so to the next one only', async () => {
+  it('kills the worker on a power failure and passes the flag only to the next worker', async () => {
     const { engine, wires, begun } = setUp();
     wires[0]!.answer('start');
     await begun;

@@ -1,5 +1,5 @@
-// The page's end of the engine: requests with numbers, each answered once by a value or a sentence; a worker that is silent for too long,
-// or fails, is taken for dead, and a new one is started from the stored run. Knows nothing of what the requests mean.
+// RPC client for the engine worker. Each request gets one reply, a value or an error. A watchdog replaces a failed or unresponsive worker
+// with a new one that resumes the stored run.
 import type { FromWorker, Replies, Request, ToWorker } from '../../runtime/host/protocol.ts';
 
 type Kind = Request['type'];
@@ -7,7 +7,7 @@ type Body<K extends Kind> = Omit<Extract<Request, { type: K }>, 'type'>;
 type Rest<K extends Kind> = keyof Body<K> extends never ? [] : [body: Body<K>];
 type StartBody = Body<'start'>;
 
-/** What a worker must be able to do; a real `Worker` can. */
+/** The subset of `Worker` that the client uses. */
 export interface WorkerLike {
   postMessage(message: ToWorker): void;
   terminate(): void;
@@ -17,16 +17,16 @@ export interface WorkerLike {
 
 export interface EngineListener {
   said(message: Exclude<FromWorker, { type: 'reply' }>): void;
-  /** `stopped`: it could not start, or died too often, and is not started again by itself. `why`: what is known of the cause. */
+  /** `stopped`: the worker failed to start or crashed too often, and is not restarted automatically. `why` is the cause, if known. */
   state(state: 'starting' | 'ready' | 'restarted' | 'lost' | 'stopped', why: string): void;
 }
 
-/** The worker's own sentence: why it did not do what was asked. */
+/** The worker rejected a request. The message gives its reason. */
 export class Refused extends Error {
   override readonly name = 'Refused';
 }
 
-/** The engine died before it answered. */
+/** The worker died before replying. */
 export class EngineLost extends Error {
   override readonly name = 'EngineLost';
 }
@@ -37,10 +37,10 @@ interface Pending {
   readonly reject: (error: Error) => void;
 }
 
-/** One look at the watch. Counted in looks, not in time: a page that slept has looked at nothing. */
+/** Watchdog interval. Timeouts count ticks instead of elapsed time, so that a suspended page does not time out. */
 const LOOK_MILLIS = 1000;
 const PATIENCE_LOOKS = 6;
-/** Opening may execute a whole run again. It says how far it is; silence for so long means that it is gone. */
+/** Timeout for requests that may replay a whole run. Progress messages reset it. */
 const LONG_PATIENCE_LOOKS = 90;
 const LONG: readonly Kind[] = [
   'start',
@@ -68,11 +68,13 @@ export class Engine {
   #silentLooks = 0;
   #deaths = 0;
   #looksSinceDeath = 0;
-  /** Told of each request before it is made. */
+  /** Called before each request is sent. */
   asked: (type: Kind) => void = () => undefined;
   #watch: ReturnType<typeof setInterval> | null = null;
 
-  /** Starts the first worker. Resolves when it has resumed a kept run or begun the fallback. `start`: asked again for each worker. */
+  /**
+   * Starts the first worker. Resolves once it has resumed a stored run or opened the fallback. `start` is called again for each new worker.
+   */
   async begin(makeWorker: () => WorkerLike, listener: EngineListener, start: () => StartBody): Promise<void> {
     this.#makeWorker = makeWorker;
     this.#listener = listener;
@@ -81,7 +83,7 @@ export class Engine {
     await this.#spawn(start(), 'starting', '');
   }
 
-  /** Ends the worker where it stands and starts a new one, from what is stored. */
+  /** Terminates the worker and starts a new one from the stored run. */
   async restart(how: Partial<StartBody> = {}): Promise<void> {
     if (this.#start === null) return;
     this.#bury('The engine was stopped before it answered.');
@@ -89,19 +91,19 @@ export class Engine {
     await this.#spawn({ ...this.#start(), ...how }, 'starting', '');
   }
 
-  /** Ends the worker: the page is left. It may come back, and `restart` then. */
+  /** Terminates the worker when the user leaves the page. Call `restart` if the page is restored. */
   leave(): void {
     this.#bury('The page was left.');
   }
 
-  /** Ends everything: for tests, and when the page goes. */
+  /** Terminates the worker and stops the watchdog. */
   end(): void {
     if (this.#watch !== null) clearInterval(this.#watch);
     this.#watch = null;
     this.#bury('The engine was ended.');
   }
 
-  /** @throws Refused with the worker's sentence · EngineLost when it died first. */
+  /** Sends a request. Rejects with `RequestRejectedError` on an error reply, or `EngineLostError` if the worker dies first. */
   request<K extends Kind>(type: K, ...rest: Rest<K>): Promise<Replies[K]> {
     const worker = this.#worker;
     if (worker === null) return Promise.reject(new EngineLost('The engine is not running.'));
@@ -146,9 +148,9 @@ export class Engine {
     this.#silentLooks++;
     const waiting = [...this.#pending.values()];
     const starting = waiting.some((p) => p.type === 'start');
-    // What dies at each start must not be started for ever.
+    // Do not reset the crash count during startup, or a worker that always fails to start would restart forever.
     if (!starting && ++this.#looksSinceDeath > DEATHS_FORGOTTEN_LOOKS) this.#deaths = 0;
-    // A worker may be gone without a word (killed, out of memory): when nothing is said, ask. What is played until it comes may be long in coming.
+    // A worker can die silently (killed, out of memory), so ping it when idle. A pending `run-until` may legitimately take a long time.
     if (waiting.every((p) => p.type === 'run-until') && this.#silentLooks >= ASK_WHEN_SILENT_LOOKS) {
       this.#silentLooks = 0;
       this.request('painted').catch(() => undefined);
@@ -156,7 +158,7 @@ export class Engine {
     }
     const patience = waiting.some((p) => LONG.includes(p.type)) ? LONG_PATIENCE_LOOKS : PATIENCE_LOOKS;
     if (waiting.length === 0 || this.#silentLooks < patience) return;
-    // A second start would wait as long for the same.
+    // Do not retry a start that timed out, because it would time out again.
     if (starting) this.#stop('it did not answer');
     else this.#died('it no longer answered');
   }
@@ -170,7 +172,7 @@ export class Engine {
     this.#bury(`The engine stopped before it answered: ${why}.`);
     this.#looksSinceDeath = 0;
     if (++this.#deaths > MAX_DEATHS || this.#start === null) return this.#listener?.state('stopped', why);
-    // A start that fails has been dealt with.
+    // A failed start is already reported to the listener.
     this.#spawn(this.#start(), 'lost', why).catch(() => undefined);
   }
 
@@ -188,5 +190,5 @@ export class Engine {
   }
 }
 
-/** The page's engine. */
+/** The page's shared engine client. */
 export const engine = new Engine();

@@ -1,4 +1,3 @@
-// A file gives the same text whatever program saved it, or a sentence that names why there is none.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { textOfFile } from './file-text.ts';
@@ -23,7 +22,7 @@ describe('a file', () => {
     ['UTF-16, big end first, without a mark', utf16(SCENARIO, 'big')],
     ['CR', utf8(SCENARIO.replaceAll('\n', '\r'))],
     ['Word’s Shift+Enter', utf8(SCENARIO.replaceAll('\n', '\v'))],
-  ])('in %s is the same text', (_, bytes) => {
+  ])('decodes to the same text from %s', (_, bytes) => {
     expect(textOfFile(bytes, 'x')).toEqual({ ok: true, value: SCENARIO });
   });
 
@@ -42,13 +41,13 @@ describe('a file', () => {
     [utf8('https://example.org/synod/#trace=abc&event=4'), 'x holds a link'],
     [utf8('[InternetShortcut]\r\nURL=https://example.org/#trace=abc'), 'x holds a link'],
     [utf8('My answer: https://example.org/#trace=abc'), 'x holds a link'],
-  ])('%#: is refused: %s %s', (bytes, says) => {
+  ])('%#: is rejected: %s %s', (bytes, says) => {
     const read = textOfFile(bytes, 'x');
     expect(read.ok ? '' : read.error).toContain(says);
     expect(read.ok ? '' : read.error).toMatch(/expected .*\.$/);
   });
 
-  it('whatever its bytes are, is a text or refused in a sentence', () => {
+  it('yields text or a one-line error for arbitrary bytes', () => {
     const beginnings = ['', 'PK\u0003\u0004', '{"format":', 'title A\n', '# A\n', '\u00ff\u00fe', '```\n', 'p1 {"p1":1}\n'].map(latin1);
     fc.assert(
       fc.property(fc.constantFrom(...beginnings), fc.uint8Array({ maxLength: 60 }), (begins, rest) => {
@@ -59,7 +58,7 @@ describe('a file', () => {
     );
   });
 
-  it('may name a link in what a person wrote', () => {
+  it('may contain a link in a title or comment', () => {
     for (const text of ['title See https://example.org/#trace=abc\ncluster 3\n', '# https://example.org/#trace=abc\ncluster 3\n'])
       expect(textOfFile(utf8(text), 'x')).toEqual({ ok: true, value: text });
   });

@@ -1,5 +1,5 @@
-// A file as plain text, whatever program saved it; or a sentence that names why there is none in it. The page and the command line read every
-// scenario, challenge and trace here. What the text says is judged by whoever reads it.
+// Decodes a file as plain text, or explains why it is not text. The page and the CLI read every scenario, challenge and trace through this
+// module. Callers validate the content.
 import { ok, refuse, type Result } from '../../base/result.ts';
 import { RUN_ELEMENT } from '../../core/trace/stand-alone.ts';
 import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/looks-like.ts';
@@ -7,9 +7,9 @@ import { cleanText, LINE_ENDS, withoutColours } from '../../core/scenario/clean-
 import { looksLikeOtherLog } from '../../core/trace/other-log.ts';
 
 interface Kind {
-  /** The file’s first bytes, as characters. */
+  /** The file's leading bytes, as characters. */
   readonly begins: string;
-  /** Stands somewhere in its first part. */
+  /** A substring that must occur near the start of the file. */
   readonly holds?: string;
   readonly is: string;
   readonly instead: string;
@@ -17,7 +17,7 @@ interface Kind {
 
 const ZIP = 'PK\u0003\u0004';
 const SAVE_PLAIN = 'plain text. Save it as “Plain text (.txt)”';
-/** The first that fits. */
+/** Known non-text formats. The first match wins. */
 const KINDS: readonly Kind[] = [
   { begins: ZIP, holds: '[Content_Types].xml', is: 'an Office document', instead: SAVE_PLAIN },
   { begins: ZIP, holds: 'vnd.oasis.opendocument', is: 'an Office document', instead: SAVE_PLAIN },
@@ -31,7 +31,7 @@ const KINDS: readonly Kind[] = [
   { begins: '\u0089PNG', is: 'a picture', instead: 'a text' },
   { begins: '\u00ff\u00d8\u00ff', is: 'a picture', instead: 'a text' },
 ];
-/** Characters in which a file shows what it is. */
+/** Number of leading characters inspected to detect a file's type. */
 const HEAD = 4_000;
 
 function kindOf(bytes: Uint8Array): Kind | undefined {
@@ -42,13 +42,13 @@ function kindOf(bytes: Uint8Array): Kind | undefined {
 /** Names a known format that is not plain text, such as "a PDF", from a file's first bytes. */
 export const binaryKindOf = (bytes: Uint8Array): string | null => kindOf(bytes)?.is ?? null;
 
-/** Why there is no text in a file that begins so; null: there may be one. */
+/** Returns an error message if the leading bytes identify a non-text format, otherwise null. */
 export function whyNoText(bytes: Uint8Array, name: string): string | null {
   const kind = kindOf(bytes);
   return kind === undefined ? null : `${name} is ${kind.is}; expected ${kind.instead}.`;
 }
 
-/** The file’s text. `name`: what a refusal calls it. */
+/** Decodes and cleans a file's text. `name` is used in error messages. */
 export function textOfFile(bytes: Uint8Array, name: string): Result<string> {
   const why = whyNoText(bytes, name);
   if (why !== null) return refuse(why);
@@ -61,7 +61,7 @@ export function textOfFile(bytes: Uint8Array, name: string): Result<string> {
   );
 }
 
-/** Null where some of the bytes are no text in that encoding. */
+/** Returns null if the bytes are invalid in this encoding. */
 function decoded(bytes: Uint8Array, encoding: string): string | null {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
@@ -70,11 +70,11 @@ function decoded(bytes: Uint8Array, encoding: string): string | null {
   }
 }
 
-/** A text that was brought without a file, in the same way. */
+/** Cleans and checks text that is already decoded, such as pasted text. */
 export function textFrom(text: string, name: string): Result<string> {
   if (looksLikeOtherLog(text)) return ok(text.replace(LINE_ENDS, '\n'));
   const isLesson = looksLikeLesson(withoutColours(text));
-  // A lesson is prose: its reader cleans the scenarios in it.
+  // A lesson is prose, so its parser cleans only the scenarios inside it.
   const plain = isLesson ? withoutColours(text) : cleanText(text);
   const head = plain.slice(0, HEAD).trimStart();
   if (head === '') return refuse(`${name} is empty; expected a text.`);
@@ -94,7 +94,7 @@ export function textFrom(text: string, name: string): Result<string> {
   );
 }
 
-// By its mark; without one, by its first character, which is a plain one in every text that Synod reads: one of its two bytes is 0.
+// Detects the encoding from the BOM. Without one, relies on the first character being ASCII, which has a zero byte in UTF-16.
 export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? 'utf-16be' : 'utf-8';
@@ -102,10 +102,10 @@ export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 
 
 const lineOf = (found: string, text: string): number => text.slice(0, text.indexOf(found)).split(/\r\n?|\n/).length;
 
-/** A title that goes on with the cluster. */
+/** Detects a scenario whose line breaks were lost, so that the `cluster` line is part of the title. */
 const isOneLine = (head: string): boolean => /^title [^\n]* cluster (n1|[1-9])\b[^\n]*$/.test(head.trimEnd());
 
-/** An address alone or in a sentence, or a file in which Windows or macOS keeps one. */
+/** Detects a URL on its own or in a sentence, or a Windows or macOS shortcut file. */
 const holdsLink = (head: string): boolean =>
   /^(\[InternetShortcut\]|https?:\/\/|<\?xml[^]*<key>URL<)/i.test(head) ||
   (!head.startsWith('{') && !looksLikeScenario(head) && /[#&]trace=/.test(head));

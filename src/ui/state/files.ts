@@ -1,4 +1,4 @@
-// Runs that come and go whole: a ready world, a new configuration, a trace file; and the run at hand saved as a file.
+// Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
 import { refuse, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import { looksLikeLesson } from '../../core/scenario/looks-like.ts';
@@ -12,16 +12,16 @@ import { dismissNotice, showNotice, useRunState } from './run-state.ts';
 
 export { download, downloadFile } from './download.ts';
 
-/** Whether the run was opened; otherwise the sentence that says why not, for the place where it was asked for. */
+/** Result of opening a run. On failure, `error` is a message for the caller to display. */
 export type Opened = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
-/** A file larger than this cannot be a trace of Synod's: inputs are small. */
+/** Traces contain only inputs and are small, so a larger file cannot be one. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
 interface Opening {
-  /** Whether anything could be lost by it. */
+  /** Whether to ask for confirmation if replacing the open run could lose work. */
   readonly ask?: boolean;
-  /** It is the run of a lesson, which stays beside it. Any other run ends the lesson that is open. */
+  /** Keeps the current lesson open. Opening any other run closes it. */
   readonly forLesson?: boolean;
 }
 
@@ -42,7 +42,7 @@ async function open(what: string, request: () => Promise<unknown>, { ask = true,
   return { ok: true };
 }
 
-/** What was selected and scrolled to belonged to the run that is gone. */
+/** Clears the selection, scroll position and notices of the previous run. */
 function forgetOldRun(): void {
   useChoices.setState((c) => {
     c.selection = null;
@@ -56,14 +56,14 @@ function forgetOldRun(): void {
   }));
 }
 
-/** What is shown to a class stands still until the lecturer plays it. */
+/** Returns whether the page is being presented to a class. Runs then open paused. */
 export const isForClass = ({ presenter, lecture } = useChoices.getState()): boolean => presenter || lecture !== 'off';
 
-// What was opened goes on; a run that is over already stands at its end.
+// Plays the newly opened run, unless presenting. A finished run stays at its end.
 const goOn = (): Promise<null> =>
   isForClass() ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
 
-/** A scenario, and on with it at the speed chosen; for a class, on its first moment. */
+/** Opens a scenario and plays it at the selected speed. It stays paused when presenting. */
 export async function openScenario(title: string, text: string): Promise<Opened> {
   return open(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text });
@@ -71,7 +71,7 @@ export async function openScenario(title: string, text: string): Promise<Opened>
   });
 }
 
-/** A scenario with a known end: shown at virtual time `at`, before it, and played towards it. */
+/** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
 export async function openBefore(title: string, text: string, at: Micros): Promise<Opened> {
   return open(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text });
@@ -80,7 +80,7 @@ export async function openBefore(title: string, text: string, at: Micros): Promi
   });
 }
 
-/** A ready world, or a lesson's run up to one of its stops. It stands there until somebody plays it. */
+/** Opens a built-in scenario, or a lesson's run up to a stop, and leaves it paused. */
 export async function openStanding(title: string, text: string, opening?: Opening): Promise<Opened> {
   return open(
     `“${title}”`,
@@ -92,11 +92,11 @@ export async function openStanding(title: string, text: string, opening?: Openin
   );
 }
 
-/** A run that this browser keeps. It stands where it was left. */
+/** Opens a stored run, paused where it was left. */
 export const openKept = (run: string, title: string, opening?: Opening): Promise<Opened> =>
   open(`“${title}”`, () => engine.request('open-run', { run }), opening);
 
-/** A new cluster, shown first at virtual time `at`, and on with it. */
+/** Opens a new cluster at virtual time `at` and plays it. */
 export async function openConfig(title: string, config: Config, at: Micros = 0): Promise<Opened> {
   return open('The new world', async () => {
     await engine.request('open-config', { title, config, at });
@@ -106,7 +106,10 @@ export async function openConfig(title: string, config: Config, at: Micros = 0):
 
 type Brought = File | { readonly name: string; readonly text: string };
 
-/** A saved run: re-executed and compared with its digests. Where it can be followed only in part, a notice says how far. Or a scenario, a lesson, a backup, or the log of another program. */
+/**
+ * Opens a trace, scenario, lesson, backup or another program's log. A trace is replayed and verified against its digests; a notice reports
+ * a partial match.
+ */
 export async function openTraceFile(file: Brought): Promise<Opened> {
   // A link never restores a backup: following one must not change stored answers or preferences. An unreadable file is reported below.
   if (
@@ -141,12 +144,12 @@ async function readText(file: Brought): Promise<Result<string>> {
     const { textFrom, textOfFile } = await import('./file-text.ts');
     return file instanceof Blob ? textOfFile(new Uint8Array(await file.arrayBuffer()), file.name) : textFrom(file.text, file.name);
   } catch (error) {
-    // It was moved or deleted, or may not be read.
+    // The file was moved or deleted, or is not readable.
     return refuse(error instanceof Error ? error.message : String(error));
   }
 }
 
-/** The run that is open, executed by today’s engine: a run of its own, beside the one that it was. */
+/** Migrates the open run to the current engine as a new run, keeping the original. */
 export async function moveToToday(): Promise<Opened> {
   const title = useRunState.getState().run?.title ?? '';
   return open(`“${title}” by today’s engine`, async () => {

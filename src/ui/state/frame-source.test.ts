@@ -12,7 +12,7 @@ const message = (event: number, at: number, nextAt: number | null, rest: Partial
   ...rest,
 });
 
-/** A page with a hand-cranked clock and animation frames. */
+/** Creates a `FrameSource` with a manual clock and manual animation frames. */
 function setUp() {
   const page = { now: 0, queue: [] as (() => void)[], published: [] as number[], painted: 0, errors: [] as unknown[] };
   const source = new FrameSource();
@@ -31,7 +31,7 @@ function setUp() {
 }
 
 describe('FrameSource', () => {
-  it('paints once for a new frame, acknowledges it, and rests', () => {
+  it('paints a new frame once, acknowledges it and goes idle', () => {
     const { page, source, turn } = setUp();
     const times: number[] = [];
     source.onPaint((_, t) => times.push(t));
@@ -41,7 +41,7 @@ describe('FrameSource', () => {
     expect(page).toMatchObject({ published: [7], painted: 1, queue: [] });
   });
 
-  it('paints what comes later at once', () => {
+  it('calls a newly added painter immediately', () => {
     const { source, turn } = setUp();
     source.accept(message(7, 500, 900));
     turn();
@@ -56,13 +56,13 @@ describe('FrameSource', () => {
     source.accept(message(1, 0, 2000, { playing: true, speed: 0.05 }));
     source.onPaint((_, t) => times.push(t));
     turn(0);
-    turn(20); // 20 ms at 1/20 are 1,000 µs
+    turn(20); // 20 ms at 1/20 speed is 1,000 microseconds.
     turn(60);
     expect(times).toEqual([0, 0, 1000, 2000]);
     expect(page.queue).toEqual([]);
   });
 
-  it('does not step back when a frame comes a little late', () => {
+  it('does not move backward when a frame arrives slightly late', () => {
     const { page, source } = setUp();
     source.accept(message(1, 0, 5000, { playing: true }));
     page.now = 100;
@@ -71,14 +71,14 @@ describe('FrameSource', () => {
     expect(source.virtualNow()).toBe(5000);
   });
 
-  it('steps back at once when the person does', () => {
+  it('moves backward immediately when the user steps back', () => {
     const { source } = setUp();
     source.accept(message(9, 8000, 9000));
     source.accept(message(3, 2000, 2500));
     expect(source.virtualNow()).toBe(2000);
   });
 
-  it('hands React every frame when stepping, and few while playing; the last one always', () => {
+  it('publishes every frame to React when stepping, and throttles playback without dropping the last frame', () => {
     const { page, source, turn } = setUp();
     for (let i = 0; i < 3; i++) {
       source.accept(message(i, i, null));

@@ -1,5 +1,5 @@
-// What moves: one animation frame loop for all painters. It holds the latest frame and the playhead's virtual time, runs only while something
-// moves or has changed, tells the worker when a frame is on the screen, and hands frames on to React at a rate that React can bear.
+// A single animation frame loop shared by all painters. It holds the latest frame and the playhead time, and runs only while something
+// moves or changes. It acknowledges painted frames to the worker and throttles updates to React.
 import type { Micros } from '../../base/units.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import type { FromWorker } from '../../runtime/host/protocol.ts';
@@ -8,23 +8,26 @@ export type FrameMessage = Extract<FromWorker, { type: 'frame' }>;
 export type Painter = (frame: Frame, t: Micros) => void;
 
 export interface FrameSourceHost {
-  /** Asks for an animation frame. */
+  /** Requests an animation frame. */
   schedule(run: () => void): void;
   /** Real time in ms. */
   now(): number;
-  /** For React. */
+  /** Passes a frame to React. */
   publish(message: FrameMessage): void;
-  /** The frame is on the screen: the next may come. */
+  /** Acknowledges that the frame is on screen, so that the next can be sent. */
   painted(): void;
   /** Called the first time that each painter throws. */
   onPaintError(error: unknown): void;
 }
 
-/** While playing, React gets a frame at most every so often; painters get each. Faster than real time nobody reads along: figures are to be legible. */
+/**
+ * Minimum interval between React updates during playback; painters get every frame. It is longer above real-time speed so that numbers stay
+ * legible.
+ */
 const publishEveryMillis = (speed: number): number => (speed >= VERY_FAST ? 500 : speed > 1 ? 250 : 66);
-/** From this speed on, two frames in a row have nothing in common: nothing moves, everything is replaced. */
+/** At or above this speed, consecutive frames have nothing in common, so they are replaced instead of animated. */
 export const VERY_FAST = 20;
-/** A frame that arrives late may not turn the playhead back by less than this much real time. */
+/** A frame that is late by less than this much real time does not move the playhead backward. */
 const BACKWARD_TOLERANCE_MILLIS = 120;
 const MICROS_PER_MILLI = 1000;
 
@@ -34,7 +37,7 @@ export class FrameSource {
   #failedPainters = new WeakSet<Painter>();
   #hearers = new Set<(message: FrameMessage) => void>();
   #message: FrameMessage | null = null;
-  /** The playhead when `#since` (real ms) was. */
+  /** The playhead's virtual time at real time `#since` (ms). */
   #anchor: Micros = 0;
   #since = 0;
   #dirty = false;
@@ -48,7 +51,7 @@ export class FrameSource {
     this.#wake();
   }
 
-  /** A frame from the worker. */
+  /** Receives a frame from the worker. */
   accept(message: FrameMessage): void {
     const host = this.#host;
     if (host === null) return;
@@ -59,31 +62,31 @@ export class FrameSource {
       last !== null && this.#continues(last, message, before) ? Math.min(before, message.frame.nextAt ?? before) : message.shownAt;
     this.#since = host.now();
     this.#acknowledge = true;
-    // What an act did is known at once, also on a page that gets no animation frames.
+    // Paint synchronously so that an action's result is visible even if the page gets no animation frames.
     if (message.playing && last?.playing === true) this.#dirty = true;
     else this.#paint(message, host);
     this.#wake();
     for (const hear of this.#hearers) hear(message);
   }
 
-  /** Tells of each frame as it comes, also while the page is not seen and paints nothing. Returns how to stop. */
+  /** Subscribes to every incoming frame, even while the page is hidden. Returns an unsubscribe function. */
   onFrame(hear: (message: FrameMessage) => void): () => void {
     this.#hearers.add(hear);
     return () => this.#hearers.delete(hear);
   }
 
-  /** The latest frame as it would be sent now. */
+  /** Returns the latest frame message with the current playhead time. */
   latestMessage(): FrameMessage | null {
     return this.#message === null ? null : { ...this.#message, shownAt: Math.floor(this.virtualNow()) };
   }
 
-  /** The picture must be painted again (a size, a theme, a selection has changed). */
+  /** Schedules a repaint, for example after a size, theme or selection change. */
   invalidate(): void {
     this.#dirty = true;
     this.#wake();
   }
 
-  /** Calls `painter` at once, and on every animation frame on which something moves or has changed. Returns how to stop. */
+  /** Calls `painter` immediately and on every animation frame in which something changes. Returns an unsubscribe function. */
   onPaint(painter: Painter): () => void {
     this.#painters.add(painter);
     if (this.#message !== null) painter(this.#message.frame, this.virtualNow());
@@ -95,7 +98,7 @@ export class FrameSource {
     return this.#message?.frame ?? null;
   }
 
-  /** The playhead's virtual time now; it stands still at the frame's end until the next frame comes. */
+  /** Returns the playhead's virtual time, capped at the frame's `nextAt` until the next frame arrives. */
   virtualNow(): Micros {
     const m = this.#message;
     if (m === null || this.#host === null) return 0;
@@ -104,7 +107,7 @@ export class FrameSource {
     return m.frame.nextAt === null ? t : Math.min(t, m.frame.nextAt);
   }
 
-  /** While playing goes on, a message's delay must not be seen as a step back. */
+  /** Returns whether `next` is only a slightly late frame in continuous playback, which must not appear as a step back. */
   #continues(last: FrameMessage, next: FrameMessage, before: Micros): boolean {
     if (!last.playing || !next.playing || next.frame.event < last.frame.event) return false;
     const ahead = before - next.shownAt;
@@ -130,7 +133,7 @@ export class FrameSource {
     if (this.#dirty || this.#moves(message, t) || this.#published !== message) this.#wake();
   }
 
-  /** Returns the virtual time that it painted. */
+  /** Runs all painters and returns the virtual time painted. */
   #paint(message: FrameMessage, host: FrameSourceHost): Micros {
     this.#dirty = false;
     this.#publish(message, host);
@@ -166,8 +169,8 @@ export class FrameSource {
 export const frameSource = new FrameSource();
 
 /**
- * Calls the painter at once, and on every animation frame while something moves or has changed; t: the playhead's virtual time. Returns how to
- * stop. In a layout effect, so that nothing is seen before it is painted.
+ * Registers a painter with the shared `FrameSource` and returns an unsubscribe function. Call from a layout effect, so that nothing is
+ * shown before it is painted.
  */
 export const onPaint = (painter: Painter): (() => void) => frameSource.onPaint(painter);
 export const latestFrame = (): Frame | null => frameSource.latestFrame();

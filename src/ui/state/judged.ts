@@ -1,5 +1,5 @@
-// The last verdict on the clients' history: for the panel that asked for it, and for the time track, which shows where its window lies. It speaks of
-// one branch of one run; of another it is not shown.
+// Latest result of the client history check, used by the checks panel and the timeline. A result is shown only for the run and branch that
+// were checked.
 import { create } from 'zustand';
 import type { HistoryReport, HistoryWindow, RunFrame } from '../../runtime/host/protocol.ts';
 import { sentenceOf } from './actions.ts';
@@ -8,11 +8,11 @@ import { useRunState } from './run-state.ts';
 
 export interface Judged {
   readonly report: HistoryReport | null;
-  /** Of which run and branch it speaks. */
+  /** Key of the run and branch that were checked. */
   readonly of: string;
   readonly refusal: string;
   readonly busy: boolean;
-  /** Raised when the time track is asked to show the window. */
+  /** Incremented to make the timeline reveal the reported window. */
   readonly shows: number;
 }
 
@@ -21,7 +21,7 @@ export const useJudged = create<Judged>()(() => ({ report: null, of: '', refusal
 export const branchNamed = (run: Pick<RunFrame, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;
 
-/** Judges what the clients saw up to the moment shown. */
+/** Checks the client history up to the playhead. */
 export async function judgeHistory(): Promise<void> {
   const of = branchNamed(useRunState.getState().run);
   useJudged.setState({ busy: true });
@@ -32,7 +32,7 @@ export async function judgeHistory(): Promise<void> {
   }
 }
 
-/** The window of the last verdict, where it speaks of this run and branch. */
+/** Returns the window of the latest report, or null if the report is for another run or branch. */
 export const windowIn = ({ report, of }: Judged, run: RunFrame | null): HistoryWindow | null =>
   run !== null && of === branchNamed(run) ? (report?.window ?? null) : null;
 

@@ -1,14 +1,14 @@
-// Preferences and the page's layout, kept in localStorage. User content is stored by content-store.ts.
+// Preferences and page layout, stored in localStorage. User content is stored by content-store.ts.
 import * as v from 'valibot';
 import { readLocalState, writeLocal } from './local-storage.ts';
 
 export const CHOICES_KEY = 'synod.choices';
-/** Earlier releases kept all of the user's lessons under this key. */
+/** Key under which earlier releases stored all of the user's lessons. */
 export const LEGACY_LESSONS_KEY = 'synod.lessons';
 
 export const Count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** A moment of a run, with what tells that the run is still the same: a person’s acts in it, and the branch. */
+/** A position in a run. `branch` and `acts` (the number of user actions) detect whether the run has changed since. */
 const Place = v.object({
   session: v.pipe(v.string(), v.maxLength(200)),
   branch: v.pipe(v.number(), v.integer()),
@@ -19,9 +19,9 @@ export type Place = v.InferOutput<typeof Place>;
 
 export const LessonAt = v.object({
   stop: Count,
-  /** Of the stop. Null: not known. */
+  /** Run position of the current stop, or null if unknown. */
   place: v.nullable(Place),
-  /** Where the way to the next stop began, after the lesson’s own acts. Null: none is under way. */
+  /** Position where playback toward the next stop began, after the lesson's own actions. Null if no such playback is in progress. */
   left: v.nullable(Place),
 });
 export type LessonAt = v.InferOutput<typeof LessonAt>;
@@ -48,35 +48,35 @@ const KeptSchema = {
       'help',
     ]),
   ),
-  /** Panels that the person has closed. */
+  /** Panels that the user has closed. */
   closed: v.array(v.picklist(['log', 'events', 'inspector'])),
-  /** What the panel beside the stage shows. */
+  /** Content of the panel next to the stage. */
   beside: v.picklist(['log', 'space-time']),
-  /** What the space–time diagram shows beside messages: heartbeats, a lane for each client. */
+  /** Whether the space-time diagram shows heartbeats and a lane for each client. */
   diagram: v.object({ heartbeats: v.boolean(), clients: v.boolean() }),
-  /** Sizes of panels in per cent, by group, by panel. */
+  /** Panel sizes in percent, keyed by group and then by panel. */
   layout: v.record(v.string(), v.record(v.string(), v.pipe(v.number(), v.minValue(0), v.maxValue(100)))),
   /** Whether the strip under the stage suggests something to try. */
   hints: v.boolean(),
-  /** Whether letters, digits and signs alone are keys of the page. */
+  /** Whether single-character keyboard shortcuts are enabled. */
   letterKeys: v.boolean(),
-  /** Whether the person has been told that this browser may delete runs. */
+  /** Whether the user has been warned that this browser may delete stored runs. */
   warned: v.boolean(),
   /** Whether the run was playing when the page was left. */
   playOnStart: v.boolean(),
-  /** The lesson under way, or ''. */
+  /** ID of the active lesson, or ''. */
   lesson: v.pipe(v.string(), v.maxLength(60)),
-  /** Where it stands in its run. */
+  /** Position of the active lesson in its run. */
   lessonAt: v.nullable(LessonAt),
-  /** The lesson in the editor, or ''. */
+  /** ID of the lesson open in the editor, or ''. */
   writing: v.string(),
-  /** Whether the line that says where a beginner starts was put away. */
+  /** Whether the getting-started hint was dismissed. */
   knowsStart: v.boolean(),
 };
 
 export type Kept = { -readonly [Name in keyof typeof KeptSchema]: v.InferOutput<(typeof KeptSchema)[Name]> };
 
-/** The fields that fit; the others are left out, each by itself. */
+/** Validates each field independently and drops the invalid ones. */
 export function checkKept(found: unknown): Partial<Kept> {
   if (typeof found !== 'object' || found === null) return {};
   const fits: Record<string, unknown> = {};
@@ -97,7 +97,7 @@ const pick = (from: Partial<Kept>, names: readonly (keyof Kept)[]): Partial<Kept
 /** The preferences that apply to all tabs and go into backups. The other fields describe one window. */
 export const sharedPreferences = (from: Partial<Kept>): Partial<Kept> => pick(from, SHARED);
 
-/** Off while the choices change for a reason other than the user's action, as they do in the projector's window. */
+/** Set `on` to false while UI state changes for a reason other than a user action, as in the projector window. */
 export const keeping = { on: true };
 
 /** Writes only the changed fields, so that changes by other tabs survive. */

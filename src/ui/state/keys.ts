@@ -1,4 +1,4 @@
-// The one table of keys: what is pressed, how it is printed, what it does. Handling (app/keyboard.ts), tooltips and the list of keys read it.
+// Table of keyboard shortcuts, shared by the key handler (app/keyboard.ts), tooltips and the shortcut list.
 
 export interface KeySpec {
   /** `KeyboardEvent.key`, letters in lower case, or `KeyboardEvent.code` for digits with Shift. */
@@ -6,11 +6,11 @@ export interface KeySpec {
   readonly shift?: boolean;
   /** Ctrl, or ⌘ on a Mac. */
   readonly ctrl?: boolean;
-  /** As printed on a key cap. */
+  /** Key label shown to the user. */
   readonly print: string;
   readonly does: string;
   readonly group: 'Time' | 'Acts' | 'Looking' | 'Page';
-  /** Held down it repeats. */
+  /** Whether the action repeats while the key is held. */
   readonly repeats?: boolean;
 }
 
@@ -86,6 +86,9 @@ export type KeyName = keyof typeof KEYS;
 export const KEY_NAMES = Object.keys(KEYS) as readonly KeyName[];
 export const keySpec = (name: KeyName): KeySpec => KEYS[name];
 
-/** A letter, a digit or a sign, with Shift or without: what speech input types by mistake, and what can be switched off (`letterKeys`). */
+/**
+ * Whether a shortcut is a single character, with or without Shift. Speech input can trigger these by accident, so `letterKeys` can disable
+ * them.
+ */
 export const isLetterKey = ({ key, ctrl }: Pick<KeySpec, 'key' | 'ctrl'>): boolean =>
   ctrl !== true && key !== ' ' && (key.length === 1 || key.startsWith('Digit'));

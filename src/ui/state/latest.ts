@@ -1,6 +1,6 @@
-// Latest wins: while one call is under way, only the newest of those that came meanwhile is kept; the others are never made.
+// Coalesces async calls: while a call is in progress, only the most recent argument is queued.
 
-/** Resolves when nothing is under way any more. Rejects with the call's own error. */
+/** The returned function resolves when no call is running or queued, and rejects if a call fails. */
 export function makeLatest<A>(call: (argument: A) => Promise<unknown>): (argument: A) => Promise<void> {
   let running: Promise<void> | null = null;
   let next: { readonly argument: A } | null = null;

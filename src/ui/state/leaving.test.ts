@@ -5,11 +5,11 @@ import type { RunFrame } from '../../runtime/host/protocol.ts';
 
 const run = { id: 'r', session: 's', branches: [{ id: 2, current: true }] } as unknown as RunFrame;
 
-describe('what a page notes as it is left', () => {
-  it('is how far a run that plays has come, and nothing of one that stands still or is in the past', () => {
+describe('position saved when the page is hidden', () => {
+  it('is the playback time of a live, playing run, and null when paused or in the past', () => {
     useRunState.setState({ run, live: true, playing: true });
     expect(shownNow()).toMatchObject({ session: 's', branch: 2 });
-    // Stored as it stands: the time alone could be that of the next event as well.
+    // A paused run is already stored exactly. A time alone is ambiguous, because the next event may share it.
     useRunState.setState({ playing: false });
     expect(shownNow()).toBeNull();
     useRunState.setState({ playing: true, live: false });

@@ -1,5 +1,5 @@
-// When the page is left, its engine ends at once, so that no other tab waits for what this one holds; where the browser brings the page back as it was,
-// the engine starts again from what is stored, and goes on to what was shown.
+// Stops the engine on `pagehide` so that other tabs do not wait for its locks. After a back/forward cache restore, the engine restarts from
+// storage and advances to the last displayed position.
 import { alone } from './alone.ts';
 import { useChoices } from './choices.ts';
 import { engine } from './engine.ts';
@@ -8,7 +8,10 @@ import { useRunState } from './run-state.ts';
 import { rememberShown } from './tab.ts';
 import type { Shown } from '../../runtime/host/protocol.ts';
 
-/** How far a run that plays has come on the screen. One that stands still is stored up to the event shown; the past is found again by the address. */
+/**
+ * Returns the displayed position of a live, playing run, or null. A paused run is already stored up to the displayed event, and a past
+ * position is restored from the URL.
+ */
 export function shownNow(): Shown | null {
   const { run, live, playing } = useRunState.getState();
   const branch = run?.branches.find((b) => b.current);
@@ -30,7 +33,7 @@ export function watchLeaving(): void {
   window.addEventListener('pageshow', ({ persisted }) => {
     if (persisted) void comeBack();
   });
-  // On a phone, a page that is closed from the list of apps hears nothing more.
+  // On phones, a page closed from the app switcher receives no further events.
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden' && useRunState.getState().engine === 'ready') remember(false);
   });

@@ -1,8 +1,7 @@
-// Who takes a link is said by its length.
 import { expect, it } from 'vitest';
 import { whoRefuses } from './link-length.ts';
 
-it('names the programs that do not take a link of this length', () => {
+it('lists the chat apps whose message limit a link exceeds', () => {
   expect(whoRefuses(2_000)).toBe('');
   expect(whoRefuses(2_001)).toMatch(/\(Discord takes 2,000 characters\)/);
   expect(whoRefuses(5_000)).toMatch(/\(Discord takes 2,000 characters, Telegram takes 4,096\)/);

@@ -1,15 +1,13 @@
-// How long a link may be, and where one of its length passes.
-
-/** RFC 9110 §4.1 asks everybody to take addresses of 8,000 characters. Browsers take more; what rewrites links on their way often does not. */
+/** RFC 9110 §4.1 recommends supporting URLs of 8,000 characters. Browsers accept more, but link rewriters often do not. */
 export const MAX_LINK = 8_000;
 
-/** What programs take in one message. A longer one is refused, or sent in pieces, which breaks the link. */
+/** Message length limits of chat apps. Longer messages are rejected or split, which breaks a link. */
 const CHATS = [
   { name: 'Discord', takes: 2_000 },
   { name: 'Telegram', takes: 4_096 },
 ] as const;
 
-/** A sentence on who does not take a link of this length; '' where nobody is known. */
+/** Returns a warning that lists the chat apps whose limit the link exceeds, or '' if there are none. */
 export function whoRefuses(length: number): string {
   const short = CHATS.filter((c) => c.takes < length);
   if (short.length === 0) return '';

@@ -1,5 +1,5 @@
-// A link that carries a whole run or a whole lesson: its text, deflated, in the fragment of the address; of a run, with the moment shown. A fragment is never
-// sent to a server, so that a link needs none; and what comes back from one is a text from outside, bounded while it unpacks and read like any file.
+// Share links carry a whole run or lesson, deflated, in the URL fragment, so they need no server. A link's payload is untrusted: its size
+// is bounded during decompression, and it is validated like any file.
 import { refuse, type Result } from '../../base/result.ts';
 import { base64urlLength, deflateText, fromBase64url, inflateText, toBase64url } from '../../core/trace/packed.ts';
 import { useChoices, whatIfPart } from './choices.ts';
@@ -12,23 +12,22 @@ import { showNotice } from './run-state.ts';
 
 const WHAT = 'The linked run';
 
-/** Where the run’s trace stands in an address, the moment, and the comparison that is looked at. */
+/** Builds the URL fragment from the packed trace, the event to show and the active what-if comparison. */
 export const fragmentOf = (packed: string, event: number): string =>
   `trace=${packed}&event=${event}${whatIfPart(useChoices.getState().whatIf)}`;
 
 export type Link = { readonly ok: true; readonly address: string } | { readonly ok: false; readonly length: number };
 
-/** The run at hand as a link to `page`, or how long it would be. */
+/** Builds a link to the open run, or returns the link's length if it is too long. */
 export async function makeLink(page: string): Promise<Link> {
   const { text, event } = await engine.request('link');
   return linkTo(page, text, event);
 }
 
-/** Any trace, as a link to `page` that shows it at the event. */
+/** Builds a link that opens the given trace at the given event. */
 export const linkTo = (page: string, text: string, event: number): Promise<Link> =>
   linkWith(page, text, (packed) => fragmentOf(packed, event));
 
-/** A lesson’s text as a link. */
 export const makeLessonLink = (page: string, text: string): Promise<Link> => linkWith(page, text, (packed) => `${LESSON_TEXT}=${packed}`);
 
 export async function linkWith(page: string, text: string, fragment: (packed: string) => string): Promise<Link> {
@@ -39,7 +38,7 @@ export async function linkWith(page: string, text: string, fragment: (packed: st
 
 const LESSON_TEXT = 'lesson-text';
 
-/** What an address says of a lesson: `#lesson=leader-dies` names one of Synod’s own, `#lesson-text=…` carries one. */
+/** A lesson in a URL: `#lesson=leader-dies` names a built-in lesson, and `#lesson-text=…` contains a lesson's text. */
 export type LessonInLink = { readonly id: string } | { readonly packed: string };
 
 export function lessonInAddress(address: string): LessonInLink | null {
@@ -48,7 +47,7 @@ export function lessonInAddress(address: string): LessonInLink | null {
   return found[1] === undefined ? { id: found[2]! } : { packed: found[2]! };
 }
 
-/** Gives the lesson to the page. Whether there is one. */
+/** Passes the linked lesson to the page. Returns false if the link cannot be decoded. */
 export async function openLessonLink(lesson: LessonInLink): Promise<boolean> {
   if ('id' in lesson) {
     bringLesson({ kind: 'course', id: lesson.id });
@@ -60,12 +59,12 @@ export async function openLessonLink(lesson: LessonInLink): Promise<boolean> {
   return text.ok;
 }
 
-/** Opens what a link carries, after the usual question, and goes to its moment. A refusal is told. */
+/** Opens the linked run, after the usual confirmation, and seeks to `event`. Errors are shown in a notice. */
 export async function openLink(packed: string, event: number | null): Promise<Opened> {
   const text = await unpacked(packed);
   if (!text.ok) return refused(text.error);
   const opened = await openTraceFile({ name: WHAT, text: text.value });
-  // Beyond the end: the end.
+  // An event past the end seeks to the end.
   if (opened.ok && event !== null) await engine.request('seek', { event }).catch(() => undefined);
   return opened;
 }

@@ -1,4 +1,4 @@
-// JSON values in localStorage, which may be missing, blocked or full. A stand-alone page never uses it.
+// JSON values in localStorage, which may be missing, blocked or full. A standalone page never uses localStorage.
 import { alone } from './alone.ts';
 
 function guarded<T>(access: () => T, fallback: T): T {
@@ -9,7 +9,7 @@ function guarded<T>(access: () => T, fallback: T): T {
   }
 }
 
-/** Null if the value is missing or unreadable. */
+/** Returns null if the value is missing or unreadable. */
 export const readLocal = (key: string): unknown => guarded<unknown>(() => JSON.parse(localStorage.getItem(key) ?? 'null'), null);
 
 /** Returns whether the value was written. */
@@ -29,5 +29,5 @@ export const localKeys = (prefix: string): readonly string[] =>
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
-/** The fields of a value of the form `{ state, version }`. */
+/** Returns the `state` fields of a stored `{ state, version }` value. */
 export const readLocalState = (key: string): Readonly<Record<string, unknown>> => fieldsOf(fieldsOf(readLocal(key))['state']);

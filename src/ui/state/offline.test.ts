@@ -12,7 +12,7 @@ class Worker extends EventTarget {
   }
 }
 
-/** A browser whose worker ends as it is told, attempt by attempt. */
+/** Stubs a browser whose service worker reaches the given state on each registration attempt. */
 function browser(ends: readonly State[], refusal?: string) {
   const left = [...ends];
   const register = vi.fn(async () => {
@@ -26,7 +26,7 @@ function browser(ends: readonly State[], refusal?: string) {
   return register;
 }
 
-describe('keeping the page’s files', () => {
+describe('offline caching', () => {
   beforeEach(() => {
     vi.stubEnv('PROD', true);
     vi.useFakeTimers();
@@ -40,7 +40,7 @@ describe('keeping the page’s files', () => {
     vi.restoreAllMocks();
   });
 
-  it('says that the page opens without a network only once all files are kept', async () => {
+  it('reports offline readiness only after all files are cached', async () => {
     browser(['activated']);
     const done = keepFiles();
     await vi.advanceTimersByTimeAsync(50);
@@ -50,7 +50,7 @@ describe('keeping the page’s files', () => {
     expect(useOffline.getState()).toBe(true);
   });
 
-  it('tries again after a bad moment of the network, and gives up in the end', async () => {
+  it('retries after a network failure and eventually gives up', async () => {
     const register = browser(['redundant', 'redundant', 'activated']);
     void keepFiles();
     await vi.advanceTimersByTimeAsync(5000);
@@ -68,7 +68,7 @@ describe('keeping the page’s files', () => {
     expect(console.info).toHaveBeenCalledOnce();
   });
 
-  it('says that the server refuses the page, and only then', async () => {
+  it('shows a notice only if the server rejects the page request', async () => {
     browser(['activated', 'activated']);
     void keepFiles();
     await vi.advanceTimersByTimeAsync(1000);

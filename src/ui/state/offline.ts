@@ -1,26 +1,26 @@
-// Asks the browser to keep every file of the page, once it stands: from then on it opens without a network. The worker that keeps them is made
-// by the build (tools/offline). Where the browser keeps none, the page is as it was.
+// Registers the service worker (built by tools/offline) that caches all of the app's files for offline use. The page works normally if
+// registration fails.
 import { create } from 'zustand';
 import { showNotice } from './run-state.ts';
 
-/** Its name in the folder of the page: its place says what it may keep. */
+/** Service worker file name. Its location sets its scope. */
 export const OFFLINE_WORKER = 'offline.js';
 
-/** Whether the page opens without a network. */
+/** True when the app is cached and can open offline. */
 export const useOffline = create<boolean>()(() => false);
 
-/** Opens the page without the worker: what the server says is seen, and a password that it asks for can be given. */
+/** Query that bypasses the service worker, so that the user can see the server's response or enter a password. */
 const FROM_SERVER = '?from=server';
 
-/** After a bad moment of the network; what has come by then is not loaded again. */
+/** Delay before each registration attempt. Files that are already cached are not downloaded again. */
 const TRY_AGAIN_AFTER_MILLIS = [0, 10_000, 60_000, 600_000];
 
 export async function keepFiles(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
   sayRefusal(document.documentElement.dataset['refusal']);
-  // The server was asked once, as by the button below; from here on the address is the page's own again.
+  // Remove the one-time bypass query from the URL.
   if (location.search === FROM_SERVER) history.replaceState(history.state, '', location.pathname + location.hash);
-  // Kept at an earlier visit. Asking again may wait as long as a server is silent.
+  // The app was cached on an earlier visit. Report that now, because registering can hang if the server does not respond.
   if (navigator.serviceWorker.controller !== null) useOffline.setState(true, true);
   let reason: unknown;
   for (const millis of TRY_AGAIN_AFTER_MILLIS) {
@@ -33,11 +33,11 @@ export async function keepFiles(): Promise<void> {
       reason = refused;
     }
   }
-  // A browser that is told to keep nothing, or a server that changes the files; nobody's run depends on it.
+  // The browser may block storage, or the server may alter the files. No run depends on the cache, so only log the failure.
   console.info('Synod will need the network to open:', reason);
 }
 
-/** @throws when not every file could be had: the browser then drops the worker. */
+/** Resolves when the service worker is active. Rejects if the browser discards the worker because a file failed to load. */
 function workerStands({ active, waiting, installing }: ServiceWorkerRegistration): Promise<void> {
   const worker = active ?? waiting ?? installing;
   return new Promise((stands, fails) => {
@@ -50,7 +50,7 @@ function workerStands({ active, waiting, installing }: ServiceWorkerRegistration
   });
 }
 
-/** The page opened from what is kept, since the server refused it: an outage passes without a word, this may not pass. */
+/** Warns that the cached copy is shown because the server rejected the request. Unlike an outage, a rejection may be permanent. */
 function sayRefusal(status: string | undefined): void {
   if (status === undefined) return;
   showNotice({

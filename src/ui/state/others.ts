@@ -1,24 +1,27 @@
-// What other tabs of this page do: which runs are open in them, and what has become there of the run that is only looked at here.
+// Tracks which runs are open in other tabs, and ownership changes of a run that is read-only in this tab.
 import { create } from 'zustand';
 import { engine } from './engine.ts';
 import { useRunState } from './run-state.ts';
 import { home, onOtherLeft } from './tab.ts';
 
 interface Others {
-  /** Runs that are changed in other tabs, by id. */
+  /** IDs of the runs that other tabs have open for writing. */
   readonly open: readonly string[];
-  /** What happened last to a run that another tab had, or took: by id. */
+  /** Latest ownership change: another tab took over the run with this ID, or left it. */
   readonly last: { readonly run: string; readonly how: 'taken' | 'left' } | null;
 }
 
 export const useOthers = create<Others>()(() => ({ open: [], last: null }));
 
-/** What tabs say to one another. */
+/** Broadcast between tabs: `who` asks which runs are open, and `has` replies with a run ID. */
 type Word = { readonly who: true } | { readonly has: string };
 
 const tabs: { channel: BroadcastChannel | null } = { channel: null };
 
-/** A page that is left says nothing and hears nothing: browsers keep it as it was only if nobody speaks to it. */
+/**
+ * Starts tracking other tabs. The channel closes on `pagehide`, because an incoming message would evict the page from the back/forward
+ * cache.
+ */
 export function watchOthers(): void {
   listen();
   window.addEventListener('pagehide', () => {
@@ -35,7 +38,7 @@ function listen(): void {
   try {
     tabs.channel = new BroadcastChannel(`synod ${home()} tabs`);
   } catch {
-    return; // missing, or refused by the browser's settings: no run is marked as open elsewhere
+    return; // BroadcastChannel is missing or blocked, so no run is marked as open elsewhere.
   }
   tabs.channel.onmessage = ({ data }: MessageEvent<Word>) => {
     const { run } = useRunState.getState();
@@ -44,18 +47,18 @@ function listen(): void {
   };
 }
 
-/** Asks the other tabs what they have open. */
+/** Asks the other tabs which runs they have open. */
 export function askOthers(): void {
   useOthers.setState({ open: [] });
   tabs.channel?.postMessage({ who: true } satisfies Word);
 }
 
-/** Another tab has gone on with the run of this one, which shows it from now on. */
+/** Switches to read-only after another tab has taken over this tab's run. */
 export function wasTaken(): void {
   const { run } = useRunState.getState();
   if (run !== null) useOthers.setState({ last: { run: run.id, how: 'taken' } });
   void engine.restart({ look: true }).catch(() => undefined);
 }
 
-/** The run is changed here from now on, and only looked at in the tab that had it. */
+/** Takes write ownership of the run. The previous owner's tab becomes read-only. */
 export const goOnHere = (): Promise<void> => engine.restart({ take: true }).catch(() => undefined);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pacedFrames } from './paced-frames.ts';
 
-/** A screen at 60 Hz on which each picture takes `cost` ms; counts the pictures of one second. */
+/** Simulates one second on a 60 Hz display where each frame takes `cost` ms, and returns the number of frames painted. */
 function picturesWithin(cost: (picture: number) => number): number {
   let now = 0;
   let pictures = 0;
@@ -24,12 +24,12 @@ function picturesWithin(cost: (picture: number) => number): number {
 }
 
 describe('animation frames', () => {
-  it('come at the full rate where a picture takes little time, or one takes long', () => {
+  it('run at the full rate when frames are fast, even if a single frame is slow', () => {
     expect(picturesWithin(() => 3)).toBe(60);
     expect(picturesWithin((picture) => (picture === 10 ? 60 : 3))).toBe(60);
   });
 
-  it('come at half the rate where each picture takes more than half of the time', () => {
+  it('run at half the rate when every frame takes more than half of the frame interval', () => {
     const pictures = picturesWithin(() => 12);
     expect(pictures).toBeGreaterThan(30);
     expect(pictures).toBeLessThan(45);

@@ -1,21 +1,21 @@
-// Animation frames that leave the page room. Where a picture takes more than half of the time until the next one, every second is left out: on a
-// slow machine what moves does so evenly, at half the rate, and keys and buttons are answered between two pictures.
+// Throttles animation frames. If painting takes more than half of the frame interval, every other frame is skipped, so that motion stays
+// even and input stays responsive on slow machines.
 
-/** What a picture may cost in ms, with layout and painting: half of a frame at 60 Hz. */
+/** Time budget per frame, including layout and paint: half of a frame at 60 Hz. */
 const AT_MOST = 8;
-/** The cost is an average, so that one slow picture changes nothing. */
+/** Weight of the newest sample in the moving average of frame cost, so that a single slow frame has no effect. */
 const SHARE = 1 / 16;
 
 export interface PacedFramesHost {
-  /** Before the next picture is painted. */
+  /** Runs the callback before the next paint. */
   beforePaint(run: () => void): void;
-  /** After the picture that is about to be painted. */
+  /** Runs the callback after the upcoming paint. */
   afterPaint(run: () => void): void;
   /** Real time in ms. */
   now(): number;
 }
 
-/** Like `requestAnimationFrame`, at the full rate or at half of it. */
+/** Returns a `requestAnimationFrame` replacement that runs at the full or half frame rate. */
 export function pacedFrames(host: PacedFramesHost): (run: () => void) => void {
   let cost = 0;
   const paint = (run: () => void): void => {
@@ -26,14 +26,13 @@ export function pacedFrames(host: PacedFramesHost): (run: () => void) => void {
   return (run) => host.beforePaint(() => (cost > AT_MOST ? host.beforePaint(() => paint(run)) : paint(run)));
 }
 
-/** The browser's own. */
 export function browserFrames(): PacedFramesHost {
   const { port1, port2 } = new MessageChannel();
   const waiting: (() => void)[] = [];
   port1.onmessage = () => waiting.shift()?.();
   return {
     beforePaint: (run) => requestAnimationFrame(run),
-    // A message posted while a picture is prepared comes when it has been painted.
+    // A message posted while a frame is being prepared is delivered after the paint.
     afterPaint: (run) => {
       waiting.push(run);
       port2.postMessage(null);

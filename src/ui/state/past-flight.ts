@@ -1,4 +1,4 @@
-// A message of the run in full, wherever it is: under way, arrived or lost. Asked of the engine by the event that sent it.
+// Fetches the full details of an in-flight, delivered or lost message from the engine, identified by the event that sent it.
 import { useEffect, useState } from 'react';
 import type { EventNumber } from '../../base/units.ts';
 import type { Replies } from '../../runtime/host/protocol.ts';
@@ -7,7 +7,10 @@ import { useRunState } from './run-state.ts';
 
 export type PastFlight = Replies['past-flight'];
 
-/** Null until it has come, where it is in another branch, and where nothing is asked for. It is asked again when the message ends its way. */
+/**
+ * Returns null while loading, if no message is given, or if the message is in another branch. Refetches when the message is delivered or
+ * lost.
+ */
 export function usePastFlight(flight: number | null, sentBy: EventNumber | null): PastFlight | null {
   const underWay = useRunState((s) => flight !== null && s.frame?.flights.some((f) => f.id === flight) === true);
   const [found, setFound] = useState<PastFlight | null>(null);
@@ -16,7 +19,7 @@ export function usePastFlight(flight: number | null, sentBy: EventNumber | null)
     let wanted = true;
     engine.request('past-flight', { flight, sentBy }).then(
       (past) => wanted && setFound(past),
-      () => undefined, // what the frame says is all there is
+      () => undefined, // Fall back to the data in the frame.
     );
     return () => {
       wanted = false;

@@ -1,9 +1,7 @@
-// Work in pieces on the page's own thread: between them the page draws and is pressed. Knows nothing of what the work is.
-
-/** Real time that a stretch of work may keep the thread: less than half of an animation frame. */
+/** Maximum time to block the main thread: less than half of an animation frame. */
 const STRETCH_MILLIS = 7;
 
-/** Drives the work to its end, letting the page breathe. */
+/** Runs a generator to completion on the main thread, yielding between time slices so that the page stays responsive. */
 export async function inPieces<T>(work: Generator<unknown, T>): Promise<T> {
   let since = performance.now();
   for (;;) {

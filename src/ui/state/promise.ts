@@ -1,20 +1,19 @@
-// Whether the browser promises to keep what is stored here. It is asked when a person has done something worth keeping, and nothing waits for its
-// answer: some browsers ask the person first.
+// Requests persistent storage after the user's first action in a run. Nothing waits for the result, because some browsers prompt the user.
 import { create } from 'zustand';
 import { useChoices } from './choices.ts';
 import { save } from './files.ts';
 import { showNotice, useRunState } from './run-state.ts';
 
-/** Null: the browser does not say. */
+/** Whether the browser has granted persistent storage, or null if unknown. */
 export const usePromise = create<{ readonly promised: boolean | null }>()(() => ({ promised: null }));
 
-/** Its engine, which every browser on an iPhone has. */
+/** Detects Safari's engine, which every iPhone browser uses. */
 export const isSafari = (): boolean => navigator.vendor.startsWith('Apple');
 
-/** Missing over plain http. */
+/** `navigator.storage` is missing over plain HTTP. */
 const storage = (): Partial<StorageManager> => (navigator as { readonly storage?: StorageManager }).storage ?? {};
 
-/** By then there is something to lose. */
+/** Number of user actions after which Safari users are advised to save the run. */
 const ACTS_WORTH_A_FILE = 5;
 
 export function watchPromise(): void {
@@ -37,7 +36,7 @@ export function watchPromise(): void {
   });
 }
 
-/** Once. */
+/** Suggests saving the run as a file. Shown only once. */
 function offerFile(): void {
   useChoices.setState((c) => {
     c.warned = true;

@@ -1,4 +1,4 @@
-// Before a run is replaced by another, where none is kept: what would be lost, and the question, asked only where something would be.
+// Asks for confirmation before replacing a run that is not persisted and has unsaved changes.
 import { create } from 'zustand';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { useRunState } from './run-state.ts';
@@ -6,15 +6,15 @@ import { useRunState } from './run-state.ts';
 export type Answer = 'keep' | 'save-first' | 'replace';
 
 interface Asking {
-  /** What wants to take the run's place, and what it would take. Null: nothing is asked. */
+  /** Pending confirmation, or null. `what` names the replacement, and `loses` describes the unsaved changes. */
   readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: Answer) => void } | null;
-  /** The run as it was last saved to a file. */
+  /** Fingerprint of the run when it was last saved to a file. */
   readonly saved: string;
 }
 
 export const useAsking = create<Asking>()(() => ({ question: null, saved: '' }));
 
-/** What a file would hold that no other run has. How far it was played is not part of it: it plays again to the same events. */
+/** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
 const stateOf = ({ session, acts, branches, title, author, notes, bookmarks }: RunFrame): string =>
   JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, bookmarks]);
 
@@ -23,7 +23,7 @@ export function rememberSaved(): void {
   if (run !== null) useAsking.setState({ saved: stateOf(run) });
 }
 
-/** What the person did in the run and no file holds, in words; '' when nothing would be lost. A run that only played can be had again. */
+/** Describes the user's unsaved changes, or returns '' if there are none. A run that was only played is reproducible and has none. */
 export function wouldLose(run: RunFrame | null, saved: string): string {
   if (run === null || run.readOnly || stateOf(run) === saved) return '';
   const written = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
@@ -35,7 +35,7 @@ export function wouldLose(run: RunFrame | null, saved: string): string {
   return parts.length === 1 ? parts[0]! : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)!}`;
 }
 
-/** Resolves at once with 'replace' when nothing would be lost; otherwise with the person's answer. */
+/** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
 export function askToReplace(what: string): Promise<Answer> {
   const { run } = useRunState.getState();
   const loses = run?.storage.kind === 'indexeddb' ? '' : wouldLose(run, useAsking.getState().saved);

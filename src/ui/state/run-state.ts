@@ -1,45 +1,45 @@
-// What the worker last said, replaced whole. React reads it for structure and panels; what moves at 60 Hz reads `frame-source.ts` instead.
+// Latest state reported by the engine worker, for React components. Animations at 60 Hz read `frame-source.ts` instead.
 import { create } from 'zustand';
 import type { Frame } from '../../core/view/frame.ts';
 import type { Notice, OpeningProgress, RunFrame } from '../../runtime/host/protocol.ts';
 
-/** How far a run is executed that is being opened. */
+/** Replay progress of a run that is being opened. */
 export interface Opening extends OpeningProgress {
-  /** Null: not known yet. */
+  /** Estimated time remaining, or null if not known yet. */
   readonly leftMillis: number | null;
 }
 
-/** A notice with something that can be done about it. It stays until dismissed. */
+/** A notice with an optional action button. A notice with an action stays until dismissed. */
 export interface PageNotice extends Notice {
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
 }
 
 export interface RunState {
-  /** The moment shown. Null until the engine has said something. */
+  /** Frame at the playhead. Null until the engine sends the first frame. */
   readonly frame: Frame | null;
   readonly run: RunFrame | null;
-  /** The engine that executes it; null: today’s, or not known yet. */
+  /** Version of the legacy engine that executes the run. Null for the current engine, or if not known yet. */
   readonly earlierEngine: number | null;
   readonly playing: boolean;
   /** Virtual seconds per second: 0.05 = 1/20. */
   readonly speed: number;
-  /** What is reached of it where this machine is too slow; null: all of it. */
+  /** Achieved speed if this machine cannot reach `speed`, otherwise null. */
   readonly trueSpeed: number | null;
-  /** At the tip of the branch, where playing makes new events; otherwise in the past. */
+  /** True if the playhead is at the tip of the branch, where playing generates new events. */
   readonly live: boolean;
   readonly notices: readonly PageNotice[];
-  /** Null: none is. */
+  /** Null unless a run is being opened. */
   readonly opening: Opening | null;
-  /** 'lost': the worker died and is being started again. 'stopped': it died too often, or could not start. */
+  /** 'lost': the worker crashed and is restarting. 'stopped': the worker crashed too often or could not start. */
   readonly engine: 'starting' | 'ready' | 'lost' | 'stopped';
-  /** Why it is lost or stopped. */
+  /** Reason that the engine is lost or stopped. */
   readonly why: string;
 }
 
-/** A pace at which a message can be followed with the eye. */
+/** Slow enough to follow a message by eye. */
 export const STARTING_SPEED = 0.05;
 
-/** More would bury the page; the oldest goes. */
+/** The oldest notice is dropped beyond this limit. */
 const MAX_NOTICES = 6;
 
 export const useRunState = create<RunState>()(() => ({

@@ -1,5 +1,5 @@
-// The run at hand, an assignment or a lesson, given away as a link: made, put into the clipboard, or shown where there is none. What makes the link is loaded when it is
-// first wanted; the clipboard is asked at once, while the press that allows it still counts.
+// Copies a link to a run, assignment or lesson, or shows it in a dialog if the clipboard is unavailable. The link builder loads on demand,
+// but the clipboard write starts at once, within the user gesture.
 import { useChoices } from './choices.ts';
 import { EngineLost } from './engine.ts';
 import { save } from './files.ts';
@@ -9,7 +9,7 @@ import { showNotice } from './run-state.ts';
 
 const grouped = (n: number): string => n.toLocaleString('en');
 
-/** What is given away: how it is called, what one has of the link, and the way out where it does not fit. */
+/** Notice text for a shared item: its name, a description of the link's contents, and a fallback action to save it as a file. */
 export interface Given {
   readonly what: string;
   readonly copied: string;
@@ -22,10 +22,10 @@ const RUN: Given = {
   save: { label: 'Save the run as a file', run: () => void save() },
 };
 
-/** Copies a link to the run and the moment shown. */
+/** Copies a link to the run at the playhead. */
 export const copyLink = (): Promise<void> => copyAddress(async (page) => (await import('./link.ts')).makeLink(page), RUN);
 
-/** Copies a link that carries the lesson’s text. */
+/** Copies a link that contains the lesson's text. */
 export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
   copyAddress(async (page) => (await import('./link.ts')).makeLessonLink(page, await text), {
     what: 'lesson',
@@ -50,17 +50,17 @@ export async function copyAddress(make: (page: string) => Promise<Link>, given: 
   }
 }
 
-/** Whether the text is in the clipboard. Browsers ask to be told within the press, and wait for the text. */
+/** Returns whether the copy succeeded. Browsers require the write to start within the user gesture, but accept a promise for the text. */
 async function toClipboard(text: Promise<string>): Promise<boolean> {
   try {
     const blob = text.then((t) => new Blob([t], { type: 'text/plain' }));
-    blob.catch(() => undefined); // told by whoever makes the link; here it may come when nobody waits for it any more
-    // Firefox has it from version 127 on.
+    blob.catch(() => undefined); // The caller reports the error. This only prevents an unhandled rejection.
+    // Firefox supports `ClipboardItem` from version 127.
     if (typeof ClipboardItem === 'undefined') await navigator.clipboard.writeText(await text);
     else await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     return true;
   } catch {
-    // Missing (a page without https), refused by the person or by policy, or no link to copy.
+    // The clipboard is unavailable (no HTTPS), the user or a policy denied access, or there is no link to copy.
     return false;
   }
 }
@@ -76,7 +76,7 @@ function sayCopied({ length }: string, given: Given): void {
   });
 }
 
-/** A page opened from a file has an address that means nothing elsewhere. */
+/** Explains that the URL of a page opened from a file does not work on other computers. */
 function sayOnlyHere({ what, save: action }: Given): void {
   showNotice({
     id: 'link',

@@ -1,8 +1,8 @@
-// A worker beside the engine while it is at work: begun with one message, watched, and ended when it is done, fails, or no longer answers. One that
-// another has taken the place of is not heard any more.
+// Runs a job in its own worker, with a watchdog. The worker is terminated when the job ends, fails or times out. Messages from a replaced
+// worker are ignored.
 import type { SideWorker } from './side-workers.ts';
 
-/** One look at the watch. Counted in looks: a page that slept has looked at nothing. */
+/** Watchdog interval. The timeout counts ticks instead of elapsed time, so that a suspended page does not trigger it. */
 const LOOK_MILLIS = 1000;
 
 interface Running<To, From> {
@@ -17,7 +17,10 @@ export class SideJob<To, From> {
   private readonly patience: number;
   private running: Running<To, From> | null = null;
 
-  /** `failed`: it has ended, and this is why, without a full stop. `patience`: after so many seconds without a word it is taken for dead. */
+  /**
+   * `onFailure` receives the reason, without a final period, after the job has ended. The job fails after `timeoutSeconds` without a
+   * message.
+   */
   constructor(hear: (message: From) => void, failed: (why: string) => void, patience = Infinity) {
     this.hear = hear;
     this.failed = failed;
@@ -28,7 +31,7 @@ export class SideJob<To, From> {
     return this.running !== null;
   }
 
-  /** One that is under way ends. */
+  /** Starts a worker and posts `first` to it. Cancels any job in progress. */
   begin(make: () => SideWorker<To, From>, first: To): void {
     this.end();
     try {

@@ -1,4 +1,5 @@
-// How the workers beside the engine are started: said by whoever starts the page, since a stand-alone page has them inside. Loaded first, so it is small.
+// Factories for background workers. The entry point registers them, because a standalone page embeds its workers. Part of the initial
+// bundle, so keep it small.
 import type { FromExplore, ToExplore } from '../../features/explore/job/explore-protocol.ts';
 import type { ExportRequest, FromExporter } from '../../features/export/job/export-protocol.ts';
 import type { FromGrading, ToGrading } from '../../features/homework/job/grading-protocol.ts';
@@ -7,7 +8,7 @@ import type { FromRescue, ToRescue } from '../../features/runs/job/rescue-protoc
 import type { FromSearch, ToSearch } from '../../features/search/job/search-protocol.ts';
 import type { FromWhatIf, ToWhatIf } from '../../features/what-if/job/what-if-protocol.ts';
 
-/** What is needed of such a worker; a real `Worker` can. */
+/** The subset of `Worker` that background jobs use. */
 export interface SideWorker<To, From> {
   postMessage(message: To): void;
   terminate(): void;
@@ -27,7 +28,7 @@ interface Makers {
   readonly search: () => SearchWorker;
   readonly export: () => ExportWorker;
   readonly measure: () => MeasureWorker;
-  /** Null: the page keeps no runs. */
+  /** Null if the page does not store runs. */
   readonly rescue: (() => RescueWorker) | null;
   readonly explore: () => ExploreWorker;
   readonly grade: () => GradingWorker;

@@ -1,4 +1,3 @@
-// What is said, in which order, and how fast: with a clock of the test's own.
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { say, silenced, unsay, useSpeech } from './speech.ts';
 
@@ -10,8 +9,8 @@ beforeEach(() => {
   useSpeech.setState({ said: [] });
 });
 
-describe('the voice', () => {
-  it('says first who leads, then what was chosen, then what an act did', () => {
+describe('screen reader announcements', () => {
+  it('announces the leader first, then chosen slots, then actions', () => {
     say('act', 'n1 crashes.');
     say('chosen', 'Slot 4 is chosen.');
     say('leader', 'Nobody leads.');
@@ -19,7 +18,7 @@ describe('the voice', () => {
     expect(said()).toEqual(['Nobody leads. Slot 4 is chosen. n1 crashes.']);
   });
 
-  it('waits until the last words can have been heard, and loses nothing meanwhile', () => {
+  it('waits for the previous announcement to finish and queues new ones meanwhile', () => {
     say('act', 'n1 crashes.');
     vi.advanceTimersByTime(200);
     say('leader', 'n2 leads ballot 2.n2.');
@@ -30,7 +29,7 @@ describe('the voice', () => {
     expect(said()).toEqual(['n1 crashes.', 'n2 leads ballot 2.n2. Done.']);
   });
 
-  it('says the newest of what replaces one another, worded when its turn comes', () => {
+  it('keeps only the newest announcement per key and formats it when spoken', () => {
     let slot = 4;
     say('moment', 'One event.');
     say('moment', () => `Up to slot ${slot}.`);
@@ -39,7 +38,7 @@ describe('the voice', () => {
     expect(said()).toEqual(['Up to slot 9.']);
   });
 
-  it('is free again at once when a key has silenced it', () => {
+  it('stops waiting once a key press has interrupted the screen reader', () => {
     say('moment', 'A long sentence about an event of no great interest to anybody.');
     vi.advanceTimersByTime(200);
     say('moment', 'The next one.');
@@ -48,7 +47,7 @@ describe('the voice', () => {
     expect(said().at(-1)).toBe('The next one.');
   });
 
-  it('says by itself only so often what goes on all the time, and takes back what is not true any more', () => {
+  it('throttles frequent announcements and drops canceled ones', () => {
     say('leader', 'n1 leads.');
     vi.advanceTimersByTime(200);
     say('chosen', 'Slot 5 is chosen.', { patience: 8_000 });

@@ -1,8 +1,8 @@
-// What a screen reader is given to say, and when: who leads, what was chosen, what an act did, in that order and at a speed that a person can follow.
-// What waits is worded when its turn comes, so that it is true then; a newer word about the same thing takes the place of an older one.
+// Queues screen reader announcements by priority and paces them to speaking speed. Text is formatted when spoken so that it is current, and
+// a newer announcement replaces an older one with the same key.
 import { create } from 'zustand';
 
-/** What it is about; of several that wait, the first of these is said first. */
+/** Announcement topics, highest priority first. */
 const ORDER = ['leader', 'chosen', 'act', 'notice', 'status', 'moment', 'selection'] as const;
 export type About = (typeof ORDER)[number];
 
@@ -11,12 +11,12 @@ export interface Sentence {
   readonly text: string;
 }
 
-/** The last that was said, oldest first: what was missed can be read again. */
+/** Recent announcements, oldest first, so that missed ones can be read again. */
 export const useSpeech = create<{ readonly said: readonly Sentence[] }>()(() => ({ said: [] }));
 
-/** Steps that follow one another quickly are one. */
+/** Debounce delay that merges rapid steps into one announcement. */
 const SETTLE_MILLIS = 180;
-/** About 180 words a minute, and a pause. */
+/** Speaking time per character, at about 180 words per minute. */
 const MILLIS_A_LETTER = 60;
 const PAUSE_MILLIS = 800;
 const KEPT = 12;
@@ -36,20 +36,20 @@ const voice = {
 };
 
 /**
- * Has it said as soon as the voice is free. `words`: a text, or how it is worded then; '' says nothing. `key`: what an older word about the same thing is known
- * by. `patience`: so long after the last words it is said by itself; together with others it is said earlier.
+ * Queues an announcement. `content` is a text or a function called at speaking time; '' is skipped. It replaces a queued announcement with
+ * the same `key`. `minGapMs` is the delay after the previous announcement, unless another one is spoken sooner.
  */
 export function say(about: About, words: string | (() => string), { key = about as string, patience = 0 } = {}): void {
   waiting.set(key, { about, words: typeof words === 'string' ? () => words : words });
   plan(Math.max(performance.now() + SETTLE_MILLIS, voice.freeAt, voice.saidAt + patience));
 }
 
-/** What waits under this key is not true any more. */
+/** Drops the queued announcement with this key. */
 export function unsay(key: string): void {
   waiting.delete(key);
 }
 
-/** Every key silences a screen reader: what waits need not wait for the end of the last words. */
+/** Call on a key press. Any key interrupts a screen reader, so the queue need not wait for the previous announcement. */
 export function silenced(): void {
   voice.freeAt = -Infinity;
   if (voice.due === Infinity) return;

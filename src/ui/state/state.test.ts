@@ -6,8 +6,8 @@ import { makeLatest } from './latest.ts';
 import { rememberSaved, useAsking, wouldLose } from './replacing.ts';
 import { useRunState } from './run-state.ts';
 
-describe('what is kept on the device', () => {
-  it('takes fields that fit and leaves out the others, each by itself', () => {
+describe('stored preferences', () => {
+  it('keeps valid fields and drops invalid ones independently', () => {
     expect(checkKept({ theme: 'dark', presenter: 'yes', closed: ['log', 'nonsense'], layout: { main: { stage: 58 } }, extra: 1 })).toEqual({
       theme: 'dark',
       layout: { main: { stage: 58 } },
@@ -17,8 +17,8 @@ describe('what is kept on the device', () => {
   });
 });
 
-describe('latest wins', () => {
-  it('makes the first call and the newest of those that came meanwhile', async () => {
+describe('coalesceCalls', () => {
+  it('runs the first call and only the newest of the queued calls', async () => {
     const made: number[] = [];
     const finish: (() => void)[] = [];
     const call = makeLatest((n: number) => {
@@ -34,14 +34,14 @@ describe('latest wins', () => {
     expect(made).toEqual([1, 3]);
   });
 
-  it('goes on after a failure', async () => {
+  it('accepts calls after a failure', async () => {
     const call = makeLatest((n: number) => (n === 1 ? Promise.reject(new Error('no')) : Promise.resolve()));
     await expect(call(1)).rejects.toThrow('no');
     await expect(call(2)).resolves.toBeUndefined();
   });
 });
 
-describe('what a new run would take', () => {
+describe('unsaved changes', () => {
   const first = { id: 1, name: 'First run' };
   const about = { title: 'Calm', author: '', notes: '', bookmarks: [] };
   const run = { session: 's', tipEvent: 1561, acts: 0, readOnly: false, branches: [first], ...about } as unknown as RunFrame;
@@ -50,14 +50,14 @@ describe('what a new run would take', () => {
     rememberSaved();
     return useAsking.getState().saved;
   };
-  it('is nothing for a run that only played, and for one that is saved, however far it played since', () => {
+  it('are empty for a run that was only played, and for a saved run that played further', () => {
     expect(wouldLose(run, '')).toBe('');
     const acted = { ...run, acts: 2 };
     expect(wouldLose(acted, saved(acted))).toBe('');
     expect(wouldLose({ ...acted, tipEvent: 9000 }, saved(acted))).toBe('');
     expect(wouldLose(null, '')).toBe('');
   });
-  it('is named otherwise', () => {
+  it('are described for a modified run', () => {
     expect(wouldLose({ ...run, acts: 1 }, '')).toBe('1,561 events and what you did in it');
     const acted = { ...run, acts: 2 };
     for (const since of [{ acts: 3 }, { branches: [{ ...first, name: 'Renamed' }] as never }, { notes: 'Look at slot 7.' }])
@@ -67,7 +67,7 @@ describe('what a new run would take', () => {
       '1,561 events, what you did in it and 2 branches',
     );
   });
-  it('is nothing when the run has just been opened from its file', () => {
+  it('are empty for a run just opened from a file', () => {
     const opened = { ...run, session: 't', acts: 4 };
     useRunState.setState({ run: opened });
     rememberSaved();
@@ -76,8 +76,8 @@ describe('what a new run would take', () => {
   });
 });
 
-describe('keys', () => {
-  it('are each used once', () => {
+describe('keyboard shortcuts', () => {
+  it('are unique', () => {
     const pressed = KEY_NAMES.map((n) => [KEYS[n], keySpec(n)] as const).map(([k, s]) => `${s.ctrl ?? false} ${s.shift ?? false} ${k.key}`);
     expect(new Set(pressed).size).toBe(pressed.length);
   });

@@ -1,12 +1,12 @@
-// What this tab knows when it starts its engine: which run it showed, up to where, and which tabs are gone. Written as the page is left, at once, so
-// that nothing needs to be asked of a worker that the browser is about to stop.
+// Records which run a tab showed, its position, and which tabs have closed. Written synchronously as the page unloads, because the worker
+// is about to be stopped.
 import * as v from 'valibot';
 import type { RunFrame, Shown, StartFrom } from '../../runtime/host/protocol.ts';
 
-/** The path of the folder that this page is served from: runs belong to it. */
+/** Path of the folder that serves this page. Stored runs are scoped to it. */
 export const home = (): string => (typeof document === 'undefined' ? '/' : new URL('.', document.baseURI).pathname);
 
-/** Tabs that were left, the newest last: more are not remembered. */
+/** Maximum number of closed-tab tokens to remember. */
 const MOST_LEFT = 20;
 
 const Left = v.object({
@@ -18,7 +18,7 @@ type Left = v.InferOutput<typeof Left>;
 
 const KEY = (): string => `synod ${home()} left`;
 
-/** Of this tab, and of all tabs. Storage may be refused, or full. */
+/** Reads the record from session storage (this tab) or local storage (all tabs). Storage may be blocked. */
 function read(storage: () => Storage): Left {
   const nothing: Left = { tokens: [], run: '', shown: null };
   try {
@@ -28,7 +28,7 @@ function read(storage: () => Storage): Left {
   }
 }
 
-/** Null: nothing is known. */
+/** Returns null for a missing or invalid record. */
 function parse(text: string | null): Left | null {
   try {
     const parsed = v.safeParse(Left, JSON.parse(text ?? ''));
@@ -42,28 +42,28 @@ function write(storage: () => Storage, left: Left): void {
   try {
     storage().setItem(KEY(), JSON.stringify(left));
   } catch {
-    // The next start asks the other tabs instead, and begins at the stored moment.
+    // Storage is blocked or full. The next start queries the other tabs and resumes from the stored position.
   }
 }
 
 const ours = (): Storage => sessionStorage;
 const everybodys = (): Storage => localStorage;
 
-/** The tab was loaded again: it showed a run before. */
+/** True if this tab was reloaded after showing a run. */
 export const cameBack = read(ours).run !== '';
 
-/** How the engine is to start. `run`, `shown`: what this page showed last; its engine has ended. */
+/** Builds the engine's start options. `run` and `shown` describe what the page displayed before its engine stopped. */
 export function startFrom(run: RunFrame | null, shown: Shown | null): StartFrom {
   const mine = read(ours);
   const all = read(everybodys);
   const left = [...new Set([...all.tokens, ...mine.tokens, ...(run === null ? [] : [run.token])])];
   if (run !== null) return { home: home(), wanted: run.id, left, shown };
-  // A new tab opens the run used last, and goes on where that was left.
+  // A new tab resumes the most recently used run at its last position.
   const { run: wanted, shown: at } = mine.run === '' ? all : mine;
   return { home: home(), wanted: wanted === '' ? null : wanted, left, shown: at };
 }
 
-/** The run that this tab shows: it comes back to it when it is loaded again, and so does a new tab. */
+/** Records the open run, so that a reload or a new tab reopens it. */
 export function rememberRun({ id }: RunFrame): void {
   for (const storage of [ours, everybodys]) {
     const known = read(storage);
@@ -71,7 +71,7 @@ export function rememberRun({ id }: RunFrame): void {
   }
 }
 
-/** Where the run stands that this tab shows. `gone`: its engine has ended, and any tab may go on with the run. */
+/** Records the playback position. If `released`, this tab's engine has stopped and any tab may take over the run. */
 export function rememberShown({ id, token }: RunFrame, shown: Shown | null, gone: boolean): void {
   for (const storage of [ours, everybodys]) {
     const { tokens } = read(storage);
@@ -79,7 +79,7 @@ export function rememberShown({ id, token }: RunFrame, shown: Shown | null, gone
   }
 }
 
-/** Tells when another tab of this page was left, and which run it had: that may be gone on with here. */
+/** Calls the listener with a run's ID when the tab that had it open closes, so that this tab can take over. */
 export function onOtherLeft(told: (run: string) => void): void {
   window.addEventListener('storage', ({ key, oldValue, newValue }) => {
     if (key !== KEY()) return;

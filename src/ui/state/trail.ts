@@ -1,10 +1,10 @@
-// The way back: where the run stood before each step, so that one press takes back the last one, of whatever kind it was. Anything else that moves the
-// run (a seek, playing, an act) ends the trail.
+// Records the playhead position before each step, so that one key press undoes a step of any kind. Any other movement (seek, play, user
+// action) clears the history.
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Request } from '../../runtime/host/protocol.ts';
 import { engine } from './engine.ts';
 
-/** A moment to the playhead’s place between two events. */
+/** An event and the playhead's exact time, which may lie between two events. */
 export interface Stood {
   readonly event: EventNumber;
   readonly at: Micros;
@@ -36,18 +36,18 @@ engine.asked = (type) => {
   if (MOVES.has(type)) trail.length = 0;
 };
 
-/** A step has been made from there. */
+/** Records the position from which a step was taken. */
 export function leave(from: Stood | null): void {
   if (from !== null) trail.push(from);
   if (trail.length > MOST) trail.shift();
 }
 
-/** What leads back by steps of its own. */
+/** Clears the history. Used by commands that step backward on their own. */
 export function forgetTrail(): void {
   trail.length = 0;
 }
 
-/** Goes back to where the last step began; false: there is none to take back. */
+/** Seeks to the position before the last step. Returns false if the history is empty. */
 export async function takeBack(): Promise<boolean> {
   const to = trail.pop();
   if (to === undefined) return false;

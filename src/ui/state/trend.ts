@@ -1,5 +1,5 @@
-// What the run shown brought over time, as the page keeps it: asked for while it is looked at, and again, not too often, when the run has gone on.
-// Loaded with the charts.
+// Time-series metrics of the open run. Fetched while the charts are visible and refreshed, with throttling, as the run advances. Loaded
+// with the charts.
 import { create } from 'zustand';
 import type { TrendFrame } from '../../runtime/host/protocol.ts';
 import { sentenceOf } from './actions.ts';
@@ -8,16 +8,16 @@ import { useRunState } from './run-state.ts';
 
 export interface TrendState {
   readonly trend: TrendFrame | null;
-  /** Why there is none, a sentence, or ''. */
+  /** Error message if the fetch failed, or ''. */
   readonly error: string;
 }
 
 export const useTrend = create<TrendState>()(() => ({ trend: null, error: '' }));
 
-/** Between two questions, ms of real time: what is drawn need not flicker. */
+/** Minimum real time between fetches, to keep the charts from flickering. */
 const EVERY_MILLIS = 700;
 
-/** Asks as long as it is looked at. Returns how to end it. */
+/** Keeps the metrics up to date. Returns a function that unsubscribes. */
 export function followTrend(): () => void {
   const following = { ended: false, asking: false, wanted: false, timer: undefined as ReturnType<typeof setTimeout> | undefined };
   const ask = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TrueSpeed } from './true-speed.ts';
 
-/** Plays for some seconds of real time at a share of the chosen speed, with a frame every 50 ms. Returns what is known at the end. */
+/** Plays for `seconds` of real time at a fraction of the selected speed, with a frame every 50 ms. Returns the last measurement. */
 function play(trueSpeed: TrueSpeed, speed: number, share: number, from: number, seconds: number): number | null {
   let known: number | null = null;
   for (let now = from; now <= from + seconds * 1000; now += 50)
@@ -9,20 +9,20 @@ function play(trueSpeed: TrueSpeed, speed: number, share: number, from: number, 
   return known;
 }
 
-describe('TrueSpeed', () => {
-  it('says nothing where the chosen speed is reached', () => {
+describe('PlaybackSpeedMeter', () => {
+  it('returns null when the selected speed is reached', () => {
     expect(play(new TrueSpeed(), 1, 1, 0, 3)).toBeNull();
     expect(play(new TrueSpeed(), 0.05, 0.95, 0, 3)).toBeNull();
   });
 
-  it('knows after a second how fast it really goes, and when that is over', () => {
+  it('reports the achieved speed after one second and resets on pause', () => {
     const trueSpeed = new TrueSpeed();
     expect(play(trueSpeed, 1, 0.7, 0, 0.9)).toBeNull();
     expect(play(trueSpeed, 1, 0.7, 950, 2)).toBeCloseTo(0.7);
     expect(trueSpeed.hear({ shownAt: 2_100_000, playing: false, speed: 1 }, 3000)).toBeNull();
   });
 
-  it('begins anew with another speed, and after a sleep', () => {
+  it('resets after a speed change or a suspension', () => {
     const trueSpeed = new TrueSpeed();
     expect(play(trueSpeed, 100, 0.4, 0, 2)).toBeCloseTo(40);
     expect(trueSpeed.hear({ shownAt: 90_000_000, playing: true, speed: 1 }, 2050)).toBeNull();

@@ -1,12 +1,11 @@
-// How fast virtual time really runs while it plays: a busy machine may not reach the speed that was chosen. Measured second by second, from where
-// the engine says that the playhead is.
+// Measures the achieved playback speed once per second from the engine's playhead, because a busy machine may not reach the selected speed.
 import type { FrameMessage } from './frame-source.ts';
 
-/** A shorter stretch says little. */
+/** Shorter samples are too noisy. */
 const LEAST_MILLIS = 1000;
-/** In a longer one the page or its engine has slept. */
+/** A longer sample means that the page or the engine was suspended. */
 const MOST_MILLIS = 4000;
-/** From this share of the chosen speed on, it is reached. */
+/** Fraction of the selected speed that counts as reaching it. */
 const REACHED = 0.9;
 const MICROS_PER_MILLI = 1000;
 
@@ -16,7 +15,7 @@ export class TrueSpeed {
   #from: { readonly told: Told; readonly now: number } | null = null;
   #speed: number | null = null;
 
-  /** The speed that is reached, as far as is known; null: the chosen one. `now`: real time in ms. */
+  /** Records a frame. Returns the achieved speed if it is below the selected speed, otherwise null. `now` is real time in ms. */
   hear(told: Told, now: number): number | null {
     const from = this.#from;
     const goesOn =

@@ -1,11 +1,10 @@
-// Going on until something happens: a condition of the scenario language, waited for by the engine. What does not come is said; what cannot be
-// read is refused with the engine's own sentence, to whoever asked.
+// Advances the run until a scenario-language condition holds. An unmet or invalid condition is reported to the user.
 import { nameOf, type NodeId } from '../../base/units.ts';
 import { crash, sentenceOf } from './actions.ts';
 import { engine, EngineLost } from './engine.ts';
 import { showNotice, useRunState } from './run-state.ts';
 
-/** Whether it holds now, or why it cannot be read. */
+/** Evaluates a condition at the playhead, or returns the error message if the condition is invalid. */
 export async function askWhether(condition: string): Promise<{ readonly holds: boolean; readonly refusal: string }> {
   try {
     return { holds: (await engine.request('holds', { condition })).holds, refusal: '' };
@@ -14,7 +13,10 @@ export async function askWhether(condition: string): Promise<{ readonly holds: b
   }
 }
 
-/** Goes on until the condition holds: at once, or playing at the speed that is set. Whether it did. */
+/**
+ * Advances until the condition holds: at the selected speed if `watch` is set, otherwise immediately. Returns whether the condition was
+ * reached.
+ */
 export async function goOnUntil(condition: string, watch: boolean): Promise<boolean> {
   const speed = watch ? useRunState.getState().speed : null;
   try {
@@ -36,7 +38,7 @@ function sayNotReached(condition: string): void {
   showNotice({ id: 'until', tone: 'info', title: `“${condition}” did not come`, text: why });
 }
 
-/** D1–D3: goes on to the node's next write, and crashes it there, before any sync can cover what was written. */
+/** D1–D3: advances to the node's next write and crashes the node before the write is synced. */
 export async function crashAtNextWrite(node: NodeId): Promise<void> {
   if (await goOnUntil(`write ${nameOf(node)}`, false)) await crash(node);
 }

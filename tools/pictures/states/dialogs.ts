@@ -1,4 +1,4 @@
-// Every dialog, in each of its kinds.
+// Screenshot states of every dialog and its variations.
 import { expect, type Locator } from '@playwright/test';
 import type { States, Tour } from '../tour.ts';
 import { withoutStorage } from './keeping.ts';
@@ -19,7 +19,7 @@ async function exporting(t: Tour, format: string): Promise<Locator> {
 
 const toEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
 
-/** A run with four branches, two of which leave from others. */
+/** Creates a run with four branches, two of which fork from other branches. */
 export async function branched(t: Tour): Promise<void> {
   await t.world('leader-dies');
   await t.until('acknowledged 12');

@@ -1,8 +1,8 @@
-// Every drawer, at its top, in its parts, and with what it says when something has come of it.
+// Screenshot states of every drawer: its top, its sections and its results.
 import { expect, type Locator } from '@playwright/test';
 import type { States, Tour } from '../tour.ts';
 
-/** A heading in the drawer, brought to its top. */
+/** Expands a drawer section and scrolls its heading to the top. */
 async function part(t: Tour, drawer: Locator, title: string | RegExp): Promise<void> {
   const heading = drawer.getByRole('heading', { name: title }).first();
   const folded = drawer.locator('details:not([open])').filter({ has: t.page.getByRole('heading', { name: title }) });

@@ -1,4 +1,4 @@
-// Assignments: the drawer, one that is made, one that is worked at, and a class that is graded.
+// Screenshot states for creating, solving and grading assignments.
 import { expect, type Locator } from '@playwright/test';
 import { dropFiles } from '../../../e2e/drop-files.ts';
 import { LESSONS } from '../../../src/features/lessons/model/index.ts';

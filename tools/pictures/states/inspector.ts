@@ -1,4 +1,4 @@
-// Everything that can be selected, and the list of events.
+// Screenshot states for each kind of selection in the inspector, and for the event list.
 import { expect } from '@playwright/test';
 import type { State, States, Tour } from '../tour.ts';
 
@@ -22,7 +22,7 @@ async function scrolled(t: Tour, heading: RegExp): Promise<void> {
   await t.toTop(t.inspector().getByRole('heading', { name: heading }));
 }
 
-/** Presses places of the diagram until one is a message that has ended. */
+/** Clicks across the space-time diagram until it hits a delivered or lost message. */
 async function pressEnded(t: Tour): Promise<void> {
   const diagram = t.page.getByRole('application', { name: 'Space–time diagram' });
   const said = t.page.locator('.space-time-said');

@@ -1,4 +1,4 @@
-// Time, branches and bookmarks; what the page says of keeping a run; the page that stands alone, and the one on a slide.
+// Screenshot states for the timeline, branches, bookmarks, storage notices, and the standalone and embedded pages.
 import { expect } from '@playwright/test';
 import type { States, Tour } from '../tour.ts';
 import { branched } from './dialogs.ts';
@@ -30,7 +30,7 @@ async function past(t: Tour): Promise<void> {
   await t.seek((await t.event()) - 150);
 }
 
-/** IndexedDB emptied behind the run's back, from a page of the same origin that is not the app. */
+/** Deletes all IndexedDB databases from another page of the same origin, then reopens the app. */
 async function emptied(t: Tour): Promise<void> {
   await t.world('leader-dies');
   await t.until('filling');
@@ -59,7 +59,7 @@ export async function withoutStorage(t: Tour): Promise<void> {
   await expect(t.lab.notice('Stored in memory only')).toBeVisible();
 }
 
-/** The page in its second tab. */
+/** Opens the app in a second, read-only tab. */
 async function secondTab(t: Tour): Promise<void> {
   await t.world('leader-dies');
   const page = await t.context.newPage();
@@ -69,7 +69,7 @@ async function secondTab(t: Tour): Promise<void> {
   await expect(page.getByText('Open in another tab.', { exact: true })).toBeVisible();
 }
 
-/** The stand-alone page made by the page, in the same window. */
+/** Exports a standalone page and opens it in the same browser context. */
 async function alone(t: Tour, embed: boolean): Promise<void> {
   await written(t);
   const html = await t.page.evaluate((e) => window.synod.standAlone({ event: window.synod.frame()!.event, embed: e }), embed);

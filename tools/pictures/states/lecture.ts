@@ -1,4 +1,4 @@
-// A lecture: prepared, given with two windows and with one, and what is taken home of it.
+// Screenshot states for preparing a lecture, presenting it in one or two windows, and exporting it.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { prepare } from '../../../e2e/cues.ts';
 import type { States, Tour } from '../tour.ts';
@@ -8,7 +8,7 @@ async function prepared(t: Tour): Promise<void> {
   await prepare(t.lab);
 }
 
-/** Begins it; resolves with the projector's window. */
+/** Starts the lecture and resolves with the audience window. */
 async function withTwoWindows(t: Tour): Promise<Page> {
   await prepared(t);
   const opening = t.page.waitForEvent('popup');

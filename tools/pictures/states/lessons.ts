@@ -1,10 +1,9 @@
-// A lesson: at a stop, on the way, answered right and wrong, strayed from, with its task done, and at its end. The first lesson of each part has
-// its first stop taken as well.
+// Screenshot states for each phase of the lesson player, and for the first stop of the first lesson in each course part.
 import { expect, type Locator } from '@playwright/test';
 import { LESSON_PARTS, LESSONS, plainText, shownOrder } from '../../../src/features/lessons/model/index.ts';
 import type { States, Tour } from '../tour.ts';
 
-/** The lesson that has everything: both ways of asking, and a task. */
+/** A lesson that has both kinds of question and a task. */
 const WHOLE = LESSONS.find((l) => l.id === 'leader-dies')!;
 
 async function begin(t: Tour, id: string): Promise<Locator> {
@@ -23,7 +22,7 @@ async function begin(t: Tour, id: string): Promise<Locator> {
   return player;
 }
 
-/** The lesson at one of its stops, with everything before it predicted right; its place is kept as the page keeps it. */
+/** Advances the lesson to the given stop, answering every earlier question correctly. */
 async function at(t: Tour, stop: number, done = false): Promise<Locator> {
   const answers = Object.fromEntries(
     WHOLE.stops.filter((s, i) => s.question !== null && (i < stop || done)).map((s) => [s.id, right(WHOLE.stops.indexOf(s))] as const),
@@ -33,7 +32,7 @@ async function at(t: Tour, stop: number, done = false): Promise<Locator> {
   return player;
 }
 
-/** From one stop to the next, skipping what happens between. */
+/** Moves to the next stop, skipping the playback in between. */
 async function onward(player: Locator, stop: number, option: number | undefined): Promise<void> {
   const { question } = WHOLE.stops[stop]!;
   if (question !== null)
@@ -51,7 +50,7 @@ async function onward(player: Locator, stop: number, option: number | undefined)
 }
 
 const askedAt = (answered: 'at-once' | 'as-it-happens'): number => WHOLE.stops.findIndex((s) => s.question?.answered === answered);
-/** The first place in which a wrong option is shown, or the right one. */
+/** Display position of the first option whose correctness equals `isCorrect`. */
 const placeOf = (stop: number, is: boolean): number =>
   shownOrder(WHOLE, stop).findIndex((option) => WHOLE.stops[stop]!.question!.options[option]!.right === is);
 const wrong = (stop: number): number => placeOf(stop, false);

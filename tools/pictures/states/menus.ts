@@ -1,4 +1,4 @@
-// Every menu: of what stands on the stage, and of the page.
+// Screenshot states for the stage's context menus and the page's menus.
 import { expect, type Locator } from '@playwright/test';
 import type { States, Tour } from '../tour.ts';
 
@@ -7,7 +7,7 @@ async function open(t: Tour, name: string | RegExp): Promise<void> {
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
 
-/** The menu of what is drawn, where a person would press: in the middle of it. */
+/** Right-clicks the center of an element to open its context menu. */
 async function atMiddle(t: Tour, what: Locator): Promise<void> {
   const { x, y, width, height } = (await what.boundingBox())!;
   await t.page.mouse.click(x + width / 2, y + height / 2, { button: 'right' });

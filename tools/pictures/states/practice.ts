@@ -1,4 +1,4 @@
-// Be the node, and what a teacher takes away from the lessons.
+// Screenshot states for the "Be the node" exercises and the class handouts.
 import { expect, type Locator } from '@playwright/test';
 import type { States, Tour } from '../tour.ts';
 

@@ -1,4 +1,4 @@
-// A run of Raft, alone and beside Multi-Paxos.
+// Screenshot states for a Raft run and its comparison with Multi-Paxos.
 import { expect } from '@playwright/test';
 import type { States } from '../tour.ts';
 

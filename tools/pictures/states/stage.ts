@@ -1,4 +1,4 @@
-// The cluster in every situation that it has signs for.
+// Screenshot states that cover every visual indicator on the stage.
 import { expect } from '@playwright/test';
 import type { State, States } from '../tour.ts';
 

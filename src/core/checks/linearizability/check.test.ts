@@ -1,4 +1,4 @@
-// The verdict on histories made by hand, on random small ones against trying every order, and on real runs with and without a rule.
+// Tests the checker on handwritten histories, against brute force on small random histories, and on simulated runs.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
@@ -29,13 +29,13 @@ const rows = (...list: Row[]): ClientOperation[] =>
 const put = (value: string): Operation => ({ op: 'put', key: 'x', value });
 const get: Operation = { op: 'get', key: 'x' };
 
-describe('histories made by hand', () => {
-  it('takes a read that overlaps a write either way', () => {
+describe('handwritten histories', () => {
+  it('accepts either result for a read that overlaps a write', () => {
     expect(checkOperations(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 0 }])).window).toBeNull();
     expect(checkOperations(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 1, value: '1' }])).window).toBeNull();
   });
 
-  it('refuses a read that misses a write answered before it was sent', () => {
+  it('rejects a read that misses a write completed before it was sent', () => {
     const { window } = checkOperations(rows([1, put('1'), 0, 3, { version: 1 }], [2, get, 4, 6, { version: 0 }]));
     expect(window!.says).toBe('The clients’ history of x is not linearizable: no order of these 2 operations explains c2’s answer.');
     expect(window!.facts).toEqual([
@@ -44,19 +44,19 @@ describe('histories made by hand', () => {
     ]);
   });
 
-  it('refuses two reads that see a write come and go', () => {
+  it('rejects reads that see a write appear and then disappear', () => {
     const history = rows([1, put('1'), 0, 20, { version: 1 }], [2, get, 2, 4, { version: 1, value: '1' }], [3, get, 5, 7, { version: 0 }]);
     expect(checkOperations(history).window!.last.client).toBe(103);
   });
 
-  it('lets an operation of unknown outcome happen late, or never', () => {
+  it('lets an operation with an unknown outcome take effect late or never', () => {
     const lost: Row = [1, put('1'), 0, null, null];
     expect(checkOperations(rows(lost, [2, get, 5, 6, { version: 0 }])).window).toBeNull();
     expect(checkOperations(rows(lost, [2, get, 5, 6, { version: 0 }], [2, get, 7, 8, { version: 1, value: '1' }])).window).toBeNull();
     expect(checkOperations(rows(lost, [2, get, 5, 6, { version: 1, value: '1' }], [2, get, 7, 8, { version: 0 }])).window).not.toBeNull();
   });
 
-  it('shows the smallest part: not what came before, nor reads that do not matter', () => {
+  it('reports a minimal counterexample without earlier operations or irrelevant reads', () => {
     const before = Array.from({ length: 30 }, (_, i): Row => [1, put(String(i)), i * 10, i * 10 + 5, { version: i + 1 }]);
     const idle = Array.from({ length: 5 }, (_, i): Row => [3, get, 290 + i * 2, 291 + i * 2, { version: 30, value: '29' }]);
     const history = rows(...before, ...idle, [2, get, 400, 401, { version: 29, value: '28' }]);
@@ -66,7 +66,7 @@ describe('histories made by hand', () => {
   });
 });
 
-describe('beside trying every order', () => {
+describe('compared with brute force', () => {
   const operation = fc.oneof(
     fc.constantFrom<Operation>(
       get,
@@ -107,19 +107,19 @@ describe('beside trying every order', () => {
   });
 });
 
-// Results of the shape that the operation gives, right or wrong.
+// Builds a result with the right shape for the operation, whether or not it is correct.
 function fitted(o: Operation, r: { version: number; value?: string }, okay: boolean): OperationResult {
   if (o.op === 'get') return r.version === 0 ? { version: 0 } : { version: r.version, value: r.value ?? '1' };
   if (o.op === 'put') return { version: r.version };
   return o.op === 'delete' ? { version: 0, ok: okay } : { version: r.version, ok: okay };
 }
 
-// Every order of every set that holds all answered operations: slow and plain.
+// Brute-force reference: tries every order of every subset that contains all answered operations.
 function someOrderFits(left: readonly ClientOperation[], state: KeyState): boolean {
   if (left.every((o) => o.answered === null)) return true;
   const firstAnswer = Math.min(...left.map((o) => o.answered ?? Infinity));
   return left.some((o) => {
-    if (o.invoked >= firstAnswer) return false; // something else was answered before it was sent
+    if (o.invoked >= firstAnswer) return false; // Another operation completed before this one was sent.
     const next = runOn(state, o.operation, o.result);
     return (
       next !== undefined &&
@@ -131,7 +131,7 @@ function someOrderFits(left: readonly ClientOperation[], state: KeyState): boole
   });
 }
 
-describe('real runs', () => {
+describe('simulated runs', () => {
   function run(switches: readonly SwitchName[], seed: number, faults: boolean): ClientHistory {
     const world = makeWorld({
       config: { ...DEFAULT_CONFIG, seed, switches, clients: 6, thinkMicros: 1000, keys: 2, readPercent: 40, lossPpm: faults ? 30_000 : 0 },
@@ -147,7 +147,7 @@ describe('real runs', () => {
     return history;
   }
 
-  it('are linearizable with every rule in force', () => {
+  it('are linearizable with all rules enabled', () => {
     for (let seed = 1; seed <= 6; seed++) {
       const verdict = checkHistory(run([], seed, true));
       expect(verdict.operations).toBeGreaterThan(100);
@@ -155,12 +155,12 @@ describe('real runs', () => {
     }
   });
 
-  it('are not, somewhere, when clients are answered before a quorum has voted', () => {
+  it('are sometimes not linearizable when clients get replies before a quorum has voted', () => {
     const found = Array.from({ length: 12 }, (_, i) => checkHistory(run(['reply-early'], i + 1, true)).window).filter((w) => w !== null);
     expect(found.length).toBeGreaterThan(0);
   });
 
-  it('judges ten thousand operations on ten keys', () => {
+  it('can be checked with ten thousand operations on ten keys', () => {
     const world = makeWorld({
       config: { ...DEFAULT_CONFIG, clients: 20, thinkMicros: 0, keys: 10, readPercent: 50, lossPpm: 10_000, window: 32 },
     });

@@ -1,26 +1,27 @@
-// I10: the clients' history is linearizable. Keys are independent of one another, so each is judged by itself (Herlihy and Wing 1990, locality).
+// I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
+// 1990).
 import { smallestWindow, type Window } from './explain.ts';
 import { linearize } from './linearize.ts';
 import { ABSENT, type KeyState } from './model.ts';
 import type { ClientHistory, ClientOperation } from './operations.ts';
 
 export interface HistoryVerdict {
-  /** Operations judged, and how many of them have an unknown outcome. */
+  /** Number of operations checked, and how many have an unknown outcome. */
   readonly operations: number;
   readonly unknown: number;
   readonly keys: number;
-  /** The first key, in order, whose history no order explains. */
+  /** A counterexample for the first non-linearizable key in sorted order, or null. */
   readonly window: Window | null;
-  /** Keys whose history was too tangled to be judged within the bound. */
+  /** Keys for which the search exceeded its limit. */
   readonly undecided: readonly string[];
 }
 
-/** Judges what is kept of the history. Where its beginning was forgotten, each key starts in a state that is not known. */
+/** Checks the retained history. If older operations were discarded, each key starts in an unknown state. */
 export function checkHistory(history: ClientHistory): HistoryVerdict {
   return checkOperations(history.operations(), history.forgotten > 0 ? null : ABSENT);
 }
 
-/** Judges these operations, stale answers apart. `initial`: every key's state before them. */
+/** Checks these operations, excluding stale reads. `initial` is the starting state of every key. */
 export function checkOperations(operations: readonly ClientOperation[], initial: KeyState = ABSENT): HistoryVerdict {
   const byKey = new Map<string, ClientOperation[]>();
   for (const o of operations) {

@@ -1,17 +1,17 @@
-// The smallest part of a history that no order explains: what a person has to look at. It ends at the earliest answer that cannot be right, and
-// begins as late as the contradiction stands whatever happened before.
+// Shrinks a non-linearizable history to a small counterexample. It ends at the earliest impossible reply, and starts as late as possible
+// while remaining impossible from any prior state.
 import { formatTime, nameOf, YOU } from '../../../base/units.ts';
 import { printOperation, type OperationResult } from '../../../protocols/common/entry.ts';
 import { linearize } from './linearize.ts';
 import { ABSENT, type KeyState } from './model.ts';
 import type { ClientOperation } from './operations.ts';
 
-/** A part of one key's history that is not linearizable, whatever came before it. */
+/** A part of one key's history that is not linearizable, regardless of earlier operations. */
 export interface Window {
   readonly key: string;
-  /** In order of their sending; the last answer is `last`'s. */
+  /** The operations in invocation order. `last` has the final reply. */
   readonly operations: readonly ClientOperation[];
-  /** The operation whose answer fits no order. */
+  /** The operation whose reply no ordering can explain. */
   readonly last: ClientOperation;
   readonly says: string;
   readonly facts: readonly [string, string];
@@ -22,7 +22,7 @@ const fails = (operations: readonly ClientOperation[], initial: KeyState): boole
   return !verdict.linearizable && !verdict.gaveUp;
 };
 
-/** Requires operations of one key that are not linearizable from `initial`. */
+/** Requires operations on one key that are not linearizable from `initial`. */
 export function smallestWindow(key: string, operations: readonly ClientOperation[], initial: KeyState = ABSENT): Window {
   const last = earliestBadAnswer(operations, initial);
   const until = upTo(operations, last.answered!);
@@ -32,17 +32,17 @@ export function smallestWindow(key: string, operations: readonly ClientOperation
   return { key, operations: needed, last, ...explain(key, needed, last) };
 }
 
-// What is known at the event of an answer: what is answered later is not answered yet.
+// Returns the history as of `event`, treating later replies as not yet received.
 function upTo(operations: readonly ClientOperation[], event: number): ClientOperation[] {
   const sent = operations.filter((o) => o.invoked < event);
   return sent.map((o) => (o.answered !== null && o.answered > event ? { ...o, answered: null, answeredAt: null, result: null } : o));
 }
 
-// What was not over before the event.
+// Returns the operations that had not completed before `event`.
 const from = (operations: readonly ClientOperation[], event: number): ClientOperation[] =>
   operations.filter((o) => o.answered === null || o.answered >= event);
 
-// A history that cannot be explained cannot be explained by going on: so the earliest answer is found by halving.
+// Extending a non-linearizable history never makes it linearizable, so binary search finds the earliest bad reply.
 function earliestBadAnswer(operations: readonly ClientOperation[], initial: KeyState): ClientOperation {
   const answered = operations.filter((o) => o.answered !== null).sort((a, b) => a.answered! - b.answered!);
   let low = 0;
@@ -55,7 +55,8 @@ function earliestBadAnswer(operations: readonly ClientOperation[], initial: KeyS
   return answered[low]!;
 }
 
-// The latest event from which on the contradiction stands though nothing is known of the state before; null: it needs the beginning.
+// Finds the latest event from which the history is non-linearizable for any prior state, or null if the contradiction needs the initial
+// state.
 function latestBeginning(operations: readonly ClientOperation[]): number | null {
   const events = operations.map((o) => o.answered ?? o.invoked).sort((a, b) => a - b);
   if (!fails(operations, null)) return null;
@@ -69,8 +70,8 @@ function latestBeginning(operations: readonly ClientOperation[]): number | null 
   return events[low]!;
 }
 
-// Operations that change nothing can be left out one by one: what is left is wrong without them. One of unknown outcome whose value another was
-// shown did change something, and belongs to the story.
+// Removes operations that change nothing, one at a time, as long as the rest stays non-linearizable. A write with an unknown outcome is
+// kept if a read returned its value.
 function withoutIdle(operations: readonly ClientOperation[], initial: KeyState, last: ClientOperation): ClientOperation[] {
   let left = [...operations];
   for (const o of operations) {
@@ -95,7 +96,7 @@ function explain(key: string, operations: readonly ClientOperation[], last: Clie
   };
 }
 
-/** `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
+/** Describes an operation: `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
 export function sentence(o: ClientOperation): string {
   const you = o.client === YOU;
   const sent = `${you ? 'You' : nameOf(o.client)} sent ${printOperation(o.operation)} at ${formatTime(o.invokedAt)}`;

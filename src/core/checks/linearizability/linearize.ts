@@ -1,15 +1,15 @@
-// Whether a history of one key is linearizable: is there an order of its operations, each somewhere between its sending and its answer, in
-// which every answer is right? The search of Wing and Gong (1993) in Lowe's form (2017): an operation is placed as late as an answer allows,
-// and a set of placed operations is tried once for each state that it leads to.
+// Searches for an order of one key's operations, each placed between its call and its return, in which every result is correct. Uses the
+// algorithm of Wing and Gong (1993) as refined by Lowe (2017): an operation is placed as late as a return allows, and each pair of placed
+// set and resulting state is explored once.
 import { makeStream, nextWord } from '../../../base/prng.ts';
 import { printState, runOn, type KeyState } from './model.ts';
 import type { ClientOperation } from './operations.ts';
 
-/** A sending or an answer, in a list from which both of an operation can be lifted out and put back. */
+/** A call or return in a doubly linked list, from which an operation's pair can be removed and restored. */
 interface CallOrReturn {
-  /** Index of its operation. */
+  /** Index of the operation. */
   readonly op: number;
-  /** Of a sending, its answer; of an answer, null. */
+  /** For a call, the matching return; null for a return. */
   readonly answer: CallOrReturn | null;
   before: CallOrReturn | null;
   after: CallOrReturn | null;
@@ -17,16 +17,16 @@ interface CallOrReturn {
 
 export interface Verdict {
   readonly linearizable: boolean;
-  /** The most operations that could be placed, in their order: the longest way that the search found. */
+  /** The longest valid order of operations that the search found. */
   readonly placed: readonly ClientOperation[];
-  /** Given up: more than `limit` placements were tried. Then nothing is known. */
+  /** True if the search exceeded `limit` attempts, so the result is unknown. */
   readonly gaveUp: boolean;
 }
 
-/** Placements tried before the search gives up: a second or two. */
+/** Default search limit, which takes a second or two to reach. */
 const LIMIT = 4_000_000;
 
-/** Requires operations of one key. One without an answer may have happened at any time after its sending, or never. */
+/** Requires operations on one key. An operation without a reply may have taken effect at any time after its call, or never. */
 export function linearize(operations: readonly ClientOperation[], initial: KeyState, limit = LIMIT): Verdict {
   return new Search(operations, initial).run(limit);
 }
@@ -59,7 +59,7 @@ class Search {
         mark = this.place(mark) ? this.head.after : mark.after;
         continue;
       }
-      if (this.operations[mark.op]!.answered === null) break; // only unknown outcomes are left: they need not have happened
+      if (this.operations[mark.op]!.answered === null) break; // Only operations with unknown outcomes remain, and they need not have happened.
       const last = this.takeBack();
       if (last === null) return this.verdict(false, false);
       mark = last.after;
@@ -67,13 +67,13 @@ class Search {
     return this.verdict(true, false);
   }
 
-  // Sendings and answers in order of their events; answers that never came stand at the end.
+  // Links the calls and returns in event order, with missing returns at the end.
   private lineUp(): void {
     const marks: { readonly at: number; readonly mark: CallOrReturn }[] = [];
     this.operations.forEach((o, op) => {
       const answer: CallOrReturn = { op, answer: null, before: null, after: null };
       marks.push({ at: o.invoked * 2 + 1, mark: { op, answer, before: null, after: null } });
-      // An answer at the event of a sending came first: the same client may have sent because of it.
+      // A return sorts before a call at the same event, because the reply may have triggered that call.
       marks.push({ at: o.answered === null ? Number.MAX_SAFE_INTEGER : o.answered * 2, mark: answer });
     });
     marks.sort((a, b) => a.at - b.at || a.mark.op - b.mark.op);
@@ -85,7 +85,7 @@ class Search {
     }
   }
 
-  // Places the operation next, if its answer allows it and this set with this state is new.
+  // Places the operation next if its result is valid and the resulting set and state have not been explored.
   private place(mark: CallOrReturn): boolean {
     const o = this.operations[mark.op]!;
     const next = runOn(this.state, o.operation, o.result);

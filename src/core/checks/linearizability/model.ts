@@ -1,17 +1,17 @@
-// What one key does when its operations run one after another: the sequential specification that a history is held against (S4).
+// The sequential specification of one key, against which histories are checked (S4).
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
 
-/** A key: its value, if it is present, and the last version given out. `null`: not known, anything is possible. */
+/** A key's value, if present, and its last assigned version. Null means that the state is unknown. */
 export type KeyState = { readonly value: string | undefined; readonly version: number } | null;
 
 export const ABSENT: KeyState = { value: undefined, version: 0 };
 
-/** As a text, for telling states apart. */
+/** Serializes a state for equality comparison. */
 export const printState = (s: KeyState): string => (s === null ? '?' : `${s.version}${s.value === undefined ? '' : `=${s.value}`}`);
 
 /**
- * The state after the operation if it ran now and returned `result` (null: unknown, any result will do); undefined where it could not have
- * returned that.
+ * Returns the state after the operation, or undefined if it could not have returned `result`. A null `result` is unknown and matches any
+ * outcome.
  */
 export function runOn(state: KeyState, o: Operation, result: OperationResult | null): KeyState | undefined {
   if (state === null) return fromUnknown(o, result);
@@ -33,7 +33,7 @@ export function runOn(state: KeyState, o: Operation, result: OperationResult | n
   }
 }
 
-// From a state that is not known: what the result tells of it.
+// Infers the state from the result when the previous state is unknown.
 function fromUnknown(o: Operation, result: OperationResult | null): KeyState | undefined {
   if (result === null) return null;
   if (o.op === 'get') return result.version === 0 ? null : { value: result.value, version: result.version };

@@ -1,5 +1,5 @@
-// What the clients saw: each request from its first sending to its answer, as an observer outside would note it. A request sent again is the
-// same operation; one never answered has an unknown outcome. Bounded: the oldest answered operations are forgotten, which is said.
+// The client-observed history: each request from its first send to its reply. A retry is the same operation, and an unanswered request has
+// an unknown outcome. The history is bounded; the oldest answered operations are discarded and counted.
 import type { ClientId, EventNumber, Micros, SessionId } from '../../../base/units.ts';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
@@ -7,34 +7,37 @@ import type { EventRecord } from '../../sim/events.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 
-/** One operation of a client. Values, but for the answer, which comes later. */
+/** One client operation. Immutable; a reply replaces it with an updated copy. */
 export interface ClientOperation {
   readonly client: ClientId;
   readonly session: SessionId;
   readonly sequence: number;
   readonly operation: Operation;
-  /** The event of its first sending, and its time. */
+  /** Event number and time of the first send. */
   readonly invoked: EventNumber;
   readonly invokedAt: Micros;
-  /** The event of its answer; null: its outcome is unknown. */
+  /** Event number of the reply, or null if the outcome is unknown. */
   readonly answered: EventNumber | null;
   readonly answeredAt: Micros | null;
   readonly result: OperationResult | null;
-  /** How it was answered; a stale answer promises a prefix, not the present (Q5). */
+  /** How the operation was served. A stale read guarantees only some earlier state (Q5). */
   readonly mode: ReadMode;
 }
 
-/** Operations kept at most; a check of more would say nothing that a person can look at. */
+/** Maximum operations retained. A longer history would be too large for a user to inspect. */
 export const MAX_OPERATIONS = 20_000;
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class ClientHistory {
   private done: ClientOperation[] = [];
   private open = new Map<SessionId, ClientOperation>();
-  /** Answered operations that were forgotten: what is kept begins in the middle of a run. */
+  /** Number of answered operations that were discarded. If nonzero, the history starts mid-run. */
   forgotten = 0;
 
-  /** Of a run in its middle, where so many operations had been answered. What is under way there may have taken effect before: its outcome counts as unknown. */
+  /**
+   * Starts a history mid-run, after `answered` completed operations. Outstanding requests may already have taken effect, so their outcomes
+   * are treated as unknown.
+   */
   static from(world: AnyWorld, answered: number): ClientHistory {
     const history = new ClientHistory();
     history.forgotten = answered;
@@ -46,7 +49,7 @@ export class ClientHistory {
     return history;
   }
 
-  /** Notes what the event's clients sent and heard. */
+  /** Records the event's client requests and replies. */
   observe(record: EventRecord<AnyProtocol>): void {
     for (const n of record.worldNotes) {
       if (n.kind === 'invoke' && n.attempt === 1 && this.open.get(n.session)?.sequence !== n.sequence) {
@@ -67,12 +70,12 @@ export class ClientHistory {
     }
   }
 
-  /** Every operation kept, in order of their first sending. */
+  /** Returns all retained operations in invocation order. */
   operations(): readonly ClientOperation[] {
     return [...this.done, ...this.open.values()].sort((a, b) => a.invoked - b.invoked);
   }
 
-  /** What was known when so many events had been executed: what is answered later has no answer yet. */
+  /** Returns the history as it was after `event` events, treating later replies as not yet received. */
   upTo(event: EventNumber): ClientHistory {
     const copy = new ClientHistory();
     copy.forgotten = this.forgotten;
@@ -101,7 +104,7 @@ export class ClientHistory {
     this.done.push({ ...operation, answered: record.number, answeredAt: record.at, result, mode });
     if (this.done.length <= MAX_OPERATIONS) return;
     const half = MAX_OPERATIONS >> 1;
-    // What was under way when the last of these was answered may have taken effect before it or after: its outcome counts as unknown.
+    // Operations that overlap the last discarded reply may have taken effect before or after it, so their outcomes are treated as unknown.
     const since = this.done[half - 1]!.answered ?? 0;
     this.done = this.done.slice(half).map((o) => (o.invoked < since ? unanswered(o) : o));
     this.forgotten += half;

@@ -1,7 +1,5 @@
-// The ready worlds under “Broken on purpose”, by their ids.
-
 export const BROKEN_ON_PURPOSE_WORLDS = {
-  // Broken on purpose (D5): a client hears "done" before anybody else has voted.
+  // [D5] is disabled: the client gets a reply before any other node has voted.
   phantom: `
 title Phantom write (reply early)
 group Broken on purpose
@@ -21,7 +19,7 @@ command x=7 to n1
 expect leader n1 and in flight 1 Request
 `,
 
-  // Broken on purpose (C1): a checkpoint that holds an entry which was never chosen.
+  // [C1] is disabled: a checkpoint contains an entry that was never chosen.
   'stale-checkpoint': `
 title Stale checkpoint (past what is chosen)
 group Broken on purpose
@@ -40,7 +38,7 @@ drop all Accept 2
 expect voted 2 on n1 and in flight 1 Accept 1
 `,
 
-  // Broken on purpose (L3): a new leader that does not care for what its quorum reported.
+  // [L3] is disabled: a new leader ignores the votes that its quorum reported.
   'own-value': `
 title A leader that ignores what was reported
 group Broken on purpose
@@ -78,7 +76,7 @@ command x=2 to n3
 expect chosen 1 x=1 in fact
 `,
 
-  // S2 off: the wrong half of "the retried request".
+  // [S2] is disabled: the unsafe counterpart of `retried-request`.
   'runs-twice': `
 title A retry that runs twice
 group Broken on purpose
@@ -94,7 +92,6 @@ drop next Reply n1 -> you
 expect leader n1 and applied 1 on n1
 `,
 
-  // A ready world (see worlds.ts).
   'read-asks-nobody': `
 title A read that asks nobody
 group Broken on purpose
@@ -125,7 +122,7 @@ command x? quorum to n1
 expect leader n1 and leader n2 and in flight 1 Request
 `,
 
-  // Broken on purpose (Q3): leases as if every clock ran at the true rate.
+  // [Q3] is disabled: leases assume that no clock drifts.
   'lease-no-bound': `
 title A lease without a bound
 group Broken on purpose
@@ -147,7 +144,7 @@ command x? leader-lease to n3
 expect leader n2 and lease n3
 `,
 
-  // Unsafe by configuration: answers before the sync.
+  // Unsafe configuration: nodes reply before the sync.
   'early-answers': `
 title Answers before the sync (unsafe)
 group Broken on purpose

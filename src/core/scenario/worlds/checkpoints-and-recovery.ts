@@ -1,7 +1,5 @@
-// The ready worlds under “Checkpoints and recovery”, by their ids.
-
 export const CHECKPOINTS_AND_RECOVERY_WORLDS = {
-  // C3: each node by itself.
+  // [C3] Each node takes checkpoints independently.
   'checkpoints-own': `
 title Checkpoints, each node by itself
 group Checkpoints and recovery
@@ -13,7 +11,7 @@ run until checkpointing
 expect leader
 `,
 
-  // C4: the leader names the index.
+  // [C4] The leader selects the checkpoint index.
   'checkpoints-coordinated': `
 title Checkpoints, coordinated
 group Checkpoints and recovery
@@ -25,7 +23,7 @@ run until sent CheckpointAt
 expect leader and in flight 4 CheckpointAt
 `,
 
-  // C5: what a blocking checkpoint costs.
+  // [C5] The cost of a blocking checkpoint.
   'checkpoint-pause': `
 title A checkpoint that blocks
 group Checkpoints and recovery
@@ -39,7 +37,7 @@ run until checkpointing
 expect leader
 `,
 
-  // C5: a checkpoint waits for a quiet moment, and a bound ends the wait.
+  // [C5] A checkpoint waits until the node is idle, up to a time limit.
   'checkpoint-idle': `
 title A checkpoint that waits for quiet
 group Checkpoints and recovery
@@ -55,7 +53,7 @@ run 300ms
 expect leader n1 and applied 30 on n1
 `,
 
-  // D7: the newest checkpoint, then the records behind it.
+  // [D7] Recovery loads the newest checkpoint, then replays the later records.
   recovery: `
 title Recovery from a checkpoint
 group Checkpoints and recovery
@@ -71,7 +69,7 @@ run 30ms
 expect crashed n2 and leader
 `,
 
-  // Bandwidth: a checkpoint takes its time on a narrow link, by its size.
+  // On a low-bandwidth link, a checkpoint's transfer time depends on its size.
   'narrow-link': `
 title A checkpoint over a narrow link
 group Checkpoints and recovery

@@ -1,7 +1,5 @@
-// The ready worlds under “Clients”, by their ids.
-
 export const CLIENTS_WORLDS = {
-  // S2: the answer was lost, not the command.
+  // [S2] The command took effect, but the reply was lost.
   'client-retries': `
 title A client retries
 group Clients
@@ -16,7 +14,7 @@ run until retry c1
 expect unknown c1 and in flight 1 Request c1 -> any
 `,
 
-  // The log gives an order, and no isolation; compare-and-set is the way to have it.
+  // The log provides ordering but not isolation, which requires compare-and-set.
   race: `
 title Two clients race for one key
 group Clients
@@ -36,7 +34,7 @@ command x=11 if v1 to n1
 expect leader n1 and in flight 2 Request
 `,
 
-  // L4: more requests than slots that may be open.
+  // [L4] There are more requests than the window allows open slots.
   busy: `
 title More clients than the window holds
 group Clients

@@ -1,7 +1,5 @@
-// The ready worlds under “Disks”, by their ids.
-
 export const DISKS_WORLDS = {
-  // D3: votes wait for disks; a quorum of fast disks is enough.
+  // [D3] Votes wait for the disk, but a quorum of fast disks is enough.
   'slow-disk': `
 title A slow disk
 group Disks
@@ -16,7 +14,7 @@ run until unsynced n2 and unsynced n4 and open 1
 expect leader n1
 `,
 
-  // One sync for many votes: throughput against latency.
+  // One sync covers many votes, trading latency for throughput.
   'group-commit': `
 title Group commit
 group Disks
@@ -29,7 +27,6 @@ run until open 4
 expect leader and unsynced
 `,
 
-  // A disk profile: spinning disk.
   'disk-spinning': `
 title Disk: spinning disk
 group Disks
@@ -41,7 +38,6 @@ run until acknowledged 24
 expect leader
 `,
 
-  // A disk profile: SSD.
   'disk-ssd': `
 title Disk: SSD
 group Disks
@@ -53,7 +49,6 @@ run until acknowledged 24
 expect leader
 `,
 
-  // A disk profile: NVMe.
   'disk-nvme': `
 title Disk: NVMe
 group Disks
@@ -65,7 +60,6 @@ run until acknowledged 24
 expect leader
 `,
 
-  // A disk profile: battery-backed cache.
   'disk-battery': `
 title Disk: battery-backed cache
 group Disks
@@ -77,7 +71,6 @@ run until acknowledged 24
 expect leader
 `,
 
-  // A full disk stops a node.
   'disk-full': `
 title A full disk
 group Disks
@@ -91,7 +84,7 @@ run until disk-full n2
 expect damaged n2 and leader
 `,
 
-  // D7: the first invalid record at the tail ends the log; nothing that depended on it has left.
+  // [D7] The first invalid record at the tail ends the log. No message that depends on that record has been sent.
   'torn-tail': `
 title A torn tail
 group Disks
@@ -106,7 +99,7 @@ crash n3
 expect torn n3 and leader n1
 `,
 
-  // D7: damage in the middle of a log is not a torn tail.
+  // [D7] Corruption in the middle of a log must not be treated as a torn tail.
   'damaged-record': `
 title A damaged record
 group Disks
@@ -123,7 +116,7 @@ run until acknowledged 8
 expect damaged n3 and leader
 `,
 
-  // D8: a node without its disk, and the way back under a new identity.
+  // [D8] A node that has lost its disk must rejoin under a new identity.
   'lost-disk': `
 title A lost disk
 group Disks
@@ -141,7 +134,7 @@ run until acknowledged 10
 expect damaged n4 and leader
 `,
 
-  // Everything volatile is gone at once; what clients were told is on the disks.
+  // All volatile state is lost at once, but every acknowledged command is on disk.
   'power-failure': `
 title Power failure
 group Disks

@@ -1,7 +1,5 @@
-// The ready worlds under “Failure stories”, by their ids.
-
 export const FAILURE_STORIES_WORLDS = {
-  // The phantom write, by the rules (D5): nobody is told "done" too early, and the retry brings the same command to its one effect.
+  // [D5] The safe counterpart of `phantom`: no reply is sent early, and the retried command takes effect exactly once.
   'phantom-right': `
 title Phantom write, by the rules
 group Failure stories
@@ -21,7 +19,7 @@ run until open 1
 expect leader n1 and voted 1 on n1
 `,
 
-  // The sync bottleneck: what one sync costs, every command pays.
+  // Without group commit, every command pays for a full sync.
   'sync-bottleneck': `
 title The sync bottleneck
 group Failure stories
@@ -34,7 +32,7 @@ run until acknowledged 20
 expect leader and unsynced
 `,
 
-  // R5: a follower whose next slot is under the others' checkpoints.
+  // [R5] The follower's next slot is already covered by the other nodes' checkpoints.
   'slow-follower': `
 title The slow follower and the compacted log
 group Failure stories
@@ -49,7 +47,7 @@ restart n5
 expect up n5 and truncated 24 on n1
 `,
 
-  // The same request at two leaders in two ballots: ballots decide, and the session table.
+  // The same request reaches two leaders with different ballots. Ballot order and the session table resolve the conflict.
   'retried-request': `
 title The retried request
 group Failure stories

@@ -1,7 +1,6 @@
-// The ready worlds under “Leaders”, by their ids.
-
 export const LEADERS_WORLDS = {
-  // The default start: one slot chosen though nobody alive knows it, one lost, one half-way, and the leader gone.
+  // The default scenario. The leader has crashed with three open slots: one will be chosen without any live node knowing, one is lost, and
+  // one is partly replicated.
   'leader-dies': `
 title The leader dies with three slots open
 group Leaders
@@ -21,7 +20,7 @@ crash n5
 expect no leader and in flight 4 Accept 7 and in flight 2 Accept 9
 `,
 
-  // Phase 1 against Phase 1: each candidate's promises take the ground from under the other's proposals.
+  // Each candidate's Phase 1 preempts the other candidate's proposals.
   duelling: `
 title Duelling candidates
 group Leaders
@@ -40,7 +39,7 @@ run until sent Prepare 3.n1
 expect leader n5 and candidate n1 and in flight 4 Prepare 3.n1
 `,
 
-  // Every order in which messages may arrive is in a person’s hands: what Paxos promises must hold in all of them.
+  // The user controls the delivery order. Paxos must be safe in every order.
   'by-hand': `
 title You are the network
 group Leaders
@@ -56,7 +55,7 @@ run 30ms
 expect candidate n1 and candidate n3 and in flight 4 Prepare
 `,
 
-  // A node that sleeps is not dead: it wakes up with everything it believed.
+  // Unlike a crashed node, a paused node resumes with all of its stale state.
   paused: `
 title The leader falls asleep
 group Leaders
@@ -75,7 +74,7 @@ resume n1
 expect leader n1
 `,
 
-  // Leader churn: the failure detector takes a slow network for a dead leader.
+  // The failure detector mistakes a slow network for a failed leader.
   churn: `
 title Time-outs too short: leader churn
 group Leaders
@@ -91,7 +90,7 @@ run until election
 expect leader
 `,
 
-  // E3: no election without a request.
+  // [E3] An election starts only when a request arrives.
   lazy: `
 title Lazy election
 group Leaders
@@ -103,7 +102,7 @@ run until sent Request
 expect no leader and in flight 1 Request
 `,
 
-  // E4: Basic Paxos for each slot, to see what Multi-Paxos saves.
+  // [E4] Runs Basic Paxos for each slot, to show what Multi-Paxos saves.
   basic: `
 title Basic Paxos: every command pays both phases
 group Leaders

@@ -1,7 +1,5 @@
-// The ready worlds under “Membership”, by their ids.
-
 export const MEMBERSHIP_WORLDS = {
-  // M2: stop the world.
+  // [M2] Stop-the-world reconfiguration.
   'members-pause': `
 title Members change: stop the world
 group Membership
@@ -18,7 +16,7 @@ reconfigure n1 n2 n3 n4 n6 by stop-the-world
 expect leader and learner n6
 `,
 
-  // M3, M5: through the α-window, without a pause.
+  // [M3, M5] Reconfiguration through the α-window, without a pause.
   'members-window': `
 title Members change: α-window
 group Membership
@@ -35,7 +33,7 @@ reconfigure n1 n2 n3 n4 n6 by alpha-window
 expect leader and learner n6
 `,
 
-  // M6: a leader that is removed.
+  // [M6] The new configuration excludes the leader.
   'leader-leaves': `
 title The leader is removed
 group Membership

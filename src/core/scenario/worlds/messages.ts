@@ -1,5 +1,3 @@
-// The ready worlds under “Messages”, by their ids.
-
 export const MESSAGES_WORLDS = {
   // A gap in the log: a later slot is chosen before an earlier one.
   'lost-accept': `
@@ -18,7 +16,7 @@ run until gap 8
 expect gap 8 and leader
 `,
 
-  // Both sides of a partition believe what they can know; only one of them can get anything chosen.
+  // Each side of the partition has a leader, but only the majority side can choose entries.
   minority: `
 title A partition, minority side
 group Messages
@@ -33,7 +31,7 @@ run until election
 expect leader n1 and in flight 1 Accept
 `,
 
-  // A link that carries messages one way only: a node that cannot hear the leader, and whom the leader hears.
+  // An asymmetric link: the leader receives a node's messages, but the node does not receive the leader's.
   'one-way': `
 title A link cut one way
 group Messages
@@ -50,7 +48,7 @@ run until candidacy n2
 expect candidate n2 and leader n1
 `,
 
-  // Partial connectivity: the leader has lost its quorum, and everybody still hears of somebody.
+  // Partial connectivity: the leader has lost its quorum, but every node is still connected to some other node.
   'quorum-loss': `
 title The leader has lost its quorum
 group Messages
@@ -75,7 +73,7 @@ cut n5 -> n4
 expect leader n5
 `,
 
-  // Partial connectivity: the only node that can be elected has missed what was chosen last.
+  // Partial connectivity: the only electable node is missing the latest chosen entries.
   'constrained-election': `
 title Only one can be elected, and it is behind
 group Messages
@@ -97,7 +95,7 @@ cut n4 -> n3
 expect leader n5
 `,
 
-  // Partial connectivity: two nodes that cannot hear each other would depose each other for ever.
+  // Partial connectivity: without pre-vote, two nodes that cannot reach each other would depose each other indefinitely.
   chain: `
 title Three nodes in a chain
 group Messages
@@ -112,7 +110,7 @@ cut n2 -> n1
 expect leader n1
 `,
 
-  // R2: what is known to be chosen may be copied freely.
+  // [R2] Entries that are known to be chosen can be copied without a vote.
   'catch-up': `
 title A follower catches up
 group Messages
@@ -129,7 +127,7 @@ run until asking n4
 expect leader n1 and in flight 1 CatchUpRequest n4 -> n1
 `,
 
-  // Nothing arrives for certain; everything is sent again until it is answered.
+  // Delivery is unreliable, so messages are resent until they are answered.
   lossy: `
 title A lossy network
 group Messages
@@ -142,7 +140,7 @@ run until in flight 8 any
 expect leader
 `,
 
-  // Network: delays from a heavy-tailed table; the tail shows in p99 and in elections.
+  // Heavy-tailed delays affect p99 latency and trigger elections.
   'heavy-tail': `
 title Delays with a heavy tail
 group Messages
@@ -159,7 +157,7 @@ run until candidacy
 expect candidate and acknowledged 6
 `,
 
-  // Delays per link: a commit waits for the nearest follower only.
+  // With per-link delays, a commit waits only for the nearest follower.
   'three-regions': `
 title Three regions
 group Messages

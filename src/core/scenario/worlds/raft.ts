@@ -1,7 +1,5 @@
-// The ready worlds under “Raft”, by their ids.
-
 export const RAFT_WORLDS = {
-  // RL3, RL4: the logs of figure 7 of the Raft paper, made by a real run.
+  // [RL3, RL4] The logs of figure 7 of the Raft paper, produced by a real run.
   'raft-figure-7': `
 title Raft repairs six different logs
 group Raft
@@ -77,7 +75,7 @@ timeout n1
 expect candidate n1
 `,
 
-  // RC2 off: figure 8 of the Raft paper.
+  // [RC2] is disabled: figure 8 of the Raft paper.
   'raft-figure-8': `
 title Raft loses a committed entry
 group Raft

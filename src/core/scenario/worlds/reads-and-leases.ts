@@ -1,7 +1,5 @@
-// The ready worlds under “Reads and leases”, by their ids.
-
 export const READS_AND_LEASES_WORLDS = {
-  // Q1–Q5 side by side: one world, five modes.
+  // [Q1-Q5] Compares the five read modes in one cluster.
   'read-modes': `
 title Five ways to read
 group Reads and leases
@@ -16,7 +14,7 @@ command x? quorum
 expect leader and in flight 1 Request
 `,
 
-  // Q3: a lease with a bound on drift.
+  // [Q3] A lease that accounts for bounded clock drift.
   'lease-drift': `
 title A lease and its drift
 group Reads and leases
@@ -33,7 +31,7 @@ partition n1 | n2 n3
 expect lease n1
 `,
 
-  // Q4: followers answer, and writes wait for them.
+  // [Q4] Followers serve reads, and writes wait for the lease holders.
   'follower-lease': `
 title Follower leases
 group Reads and leases

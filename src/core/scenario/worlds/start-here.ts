@@ -1,7 +1,5 @@
-// The ready worlds under “Start here”, by their ids.
-
 export const START_HERE_WORLDS = {
-  // The quiet beginning: nothing goes wrong, so that one can see what goes right.
+  // Normal operation without failures.
   calm: `
 title Three nodes, calm
 group Start here
@@ -14,7 +12,7 @@ run until candidacy
 expect candidate
 `,
 
-  // The largest cluster: a quorum of five, and what a leader has to send for each command.
+  // The largest supported cluster. Shows the leader's message cost per command.
   'nine-nodes': `
 title Nine nodes
 group Start here

@@ -1,7 +1,5 @@
-// The ready worlds under “Throughput”, by their ids.
-
 export const THROUGHPUT_WORLDS = {
-  // B1, B2: many commands in one entry.
+  // [B1, B2] Batching puts many commands in one entry.
   epochs: `
 title Batches: epochs of 10 ms
 group Throughput
@@ -13,7 +11,7 @@ run until acknowledged 60
 expect leader
 `,
 
-  // A leader as a bottleneck: n − 1 Accepts for each command, one after another.
+  // The leader's CPU is the bottleneck: it sends n - 1 Accepts per command, sequentially.
   'leader-busy': `
 title The leader’s processor
 group Throughput
@@ -25,7 +23,7 @@ run until acknowledged 20
 expect leader
 `,
 
-  // A leader's network card as a bottleneck: n − 1 Accepts for each command, over one card.
+  // The leader's network card is the bottleneck: it carries n - 1 Accepts per command.
   'card-full': `
 title The leader’s network card
 group Throughput
@@ -38,7 +36,7 @@ run until acknowledged 20
 expect leader
 `,
 
-  // Open load past what the leader can do.
+  // Open-loop load that exceeds the leader's capacity.
   'past-capacity': `
 title Past capacity
 group Throughput

@@ -1,7 +1,4 @@
-// The ready worlds under “Variants”, by their ids.
-
 export const VARIANTS_WORLDS = {
-  // The variants of Multi-Paxos: leadership transfer, ballot leader election, flexible quorums, a thrifty leader, a witness.
   transfer: `
 title Leadership transfer
 group Variants

@@ -1,4 +1,4 @@
-// The rows of the clients' messages in the table of message types: they are the same in every protocol.
+// Display specs for client messages, which all protocols share.
 import { nameOf } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { commandName, printOperation, printSession, type OperationResult } from '../../../protocols/common/entry.ts';
@@ -67,21 +67,21 @@ const behindWords = (slots: number): string => (slots === 0 ? 'nothing that it h
 
 const modeOf = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode})`);
 
-// Version 0 is that of a key without a value; only a delete that was done answers with it as well.
+// Version 0 means that the key is absent. A successful delete also returns version 0.
 function replyText({ value, version, ok }: OperationResult): string {
   if (value !== undefined) return `= ${value}`;
   if (version === 0 && ok !== true) return 'Absent';
   return ok === false ? 'Refused' : 'Done';
 }
 
-/** Without the operation at hand. */
+/** Describes a result when the operation that produced it is not known. */
 export function resultWords(r: OperationResult): string {
   if (r.ok === false) return r.version === 0 ? 'refused: the key is absent' : `refused: the key is at version ${r.version}`;
   if (r.value !== undefined) return `${r.value}, version ${r.version}`;
   return r.version === 0 ? 'the key is absent' : `done, version ${r.version}`;
 }
 
-/** `v2`, `4 v2`, `refused, v2`, `absent`. */
+/** Formats a result compactly: `v2`, `4 v2`, `no effect, v2`, `absent`. */
 export function printResult(r: OperationResult): string {
   const version = r.version === 0 ? 'absent' : `v${r.version}`;
   if (r.value !== undefined) return `${r.value} ${version}`;

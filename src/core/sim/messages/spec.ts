@@ -1,38 +1,38 @@
-// The form of a row in the table of message types, and the phrases that rows share.
+// Defines how a message type is classified and displayed, plus shared formatting helpers.
 import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry, printSession, type Entry } from '../../../protocols/common/entry.ts';
 
-/** What a message is for. It decides how the message is counted and filtered, and its shape in pictures. `phase1` elects, `phase2` replicates. */
+/** Message category, used for counting, filtering and the shape in diagrams. `phase1` is leader election and `phase2` is replication. */
 export type MessageKind = 'phase1' | 'phase2' | 'heartbeat' | 'lease' | 'catch-up' | 'checkpoint' | 'membership' | 'client';
 
-/** [name, value], in the order in which one would ask. */
+/** `[label, value]` pairs in display order. */
 export type MessageFields = (readonly [string, string])[];
 
 export interface MessageSpec<M> {
   readonly kind: MessageKind;
-  /** It answers another message: pictures draw it filled, and a question hollow. */
+  /** True for responses. Diagrams draw responses filled and requests hollow. */
   readonly answers: boolean;
-  /** Whether this one carries nothing, and so is a heartbeat. */
+  /** True if the message has no payload and therefore counts as a heartbeat. */
   isEmpty?(m: M): boolean;
-  /** Beside it in pictures: `Accept 14 x=4`. */
+  /** Short label for diagrams: `Accept 14 x=4`. */
   label(m: M): string;
-  /** In a sentence, after its sender: “n1’s `Accept (14, 2.n1, x=4)`”. Absent: its type. */
+  /** Name for use in a sentence, as in "n1's `Accept (14, 2.n1, x=4)`". Defaults to the message type. */
   name?(m: M): string;
-  /** In the lines that a scenario prints. */
+  /** Text for scenario output. */
   line(m: M): string;
-  /** In the inspector. */
+  /** Rows shown in the inspector. */
   fields(m: M): MessageFields;
-  /** It gives the colour. Absent: the field `ballot` or `term`, if it has one. */
+  /** Ballot that determines the message color. Defaults to the `ballot` or `term` field, if present. */
   ballot?(m: M): Ballot;
-  /** The slot that it is about, and the entry that it carries for that slot. */
+  /** The slot that the message refers to. `entry` returns the entry carried for that slot. */
   slot?(m: M): Slot;
   entry?(m: M): Entry | undefined;
 }
 
 export type MessageTable<M extends { readonly type: string }> = { readonly [T in M['type']]: MessageSpec<Extract<M, { type: T }>> };
 
-/** Votes and entries that are spelled out. */
+/** Maximum number of votes or entries listed before "and N more". */
 export const MAX_LISTED = 6;
 
 export const more = (n: number): string => (n > MAX_LISTED ? ` and ${n - MAX_LISTED} more` : '');

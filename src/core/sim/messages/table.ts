@@ -1,4 +1,4 @@
-// The one table of message types, of all protocols: whatever counts, names, matches or draws a message asks here.
+// Registry of the message types of all protocols. All code that counts, names, matches or draws messages uses it.
 import type { Slot } from '../../../base/units.ts';
 import { termBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { Entry } from '../../../protocols/common/entry.ts';
@@ -25,13 +25,13 @@ export function kindOf(m: AnyMessage): MessageKind {
   return spec.isEmpty?.(m) === true ? 'heartbeat' : spec.kind;
 }
 
-/** Heartbeats and their answers: most of what is sent, and the least of what one looks for. */
+/** True for heartbeats and their replies, which are most of the traffic but rarely of interest. */
 export const isHeartbeat = (m: AnyMessage): boolean => kindOf(m) === 'heartbeat';
 
-/** `Accept 3 1.n1 x=4`, `Promise 2.n2 [1 1.n1 x=1]`. */
+/** Formats a message as one line: `Accept 3 1.n1 x=4`, `Promise 2.n2 [1 1.n1 x=1]`. */
 export const printMessage = (m: AnyMessage): string => specOf(m).line(m);
 
-/** 0: it is about no slot. */
+/** Returns the slot that a message refers to, or 0 if there is none. */
 export const slotOf = (m: AnyMessage): Slot => specOf(m).slot?.(m) ?? 0;
 
 export const entryIn = (m: AnyMessage): Entry | undefined => specOf(m).entry?.(m);

@@ -1,5 +1,5 @@
-// The trace events of random runs, read as Perfetto's documents and its importer say that it reads them: events by time, at one time the longest span first;
-// spans of a track nest; an arrow is bound to the span that is open last; events of one category and id are one track, which its first event names.
+// Validates exported traces against Perfetto's import rules: events sort by time, then longest span first; spans on a track nest; a flow
+// arrow binds to the innermost open span; events with the same category and ID form one track, named by its first event.
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../search/run-seed.ts';
 import { ChromeTrace } from './chrome.ts';
@@ -20,7 +20,7 @@ interface ChromeEvent {
   readonly args?: { readonly name?: string };
 }
 
-/** What the Trace Event Format demands of each phase, beside name, pid, tid and, but for metadata, ts. */
+/** Fields that the Trace Event Format requires for each phase, besides `name`, `pid`, `tid` and (except for metadata) `ts`. */
 const PHASES: Readonly<Record<string, (e: ChromeEvent) => boolean>> = {
   M: (e) => ['process_name', 'thread_name'].includes(e.name) && typeof e.args?.name === 'string',
   X: (e) => e.dur! > 0,
@@ -38,7 +38,7 @@ const eventsOf = (run: Course): readonly ChromeEvent[] =>
 const nanos = (micros: number): number => Math.floor(micros * 1000);
 const lengthOf = (e: ChromeEvent): number => (e.ph === 'X' ? nanos(e.dur!) : -1);
 
-/** Spans that are open on each track, as events come; says which one is the last. */
+/** Maintains the stack of open spans on each track. */
 class Tracks {
   private readonly open = new Map<number, ChromeEvent[]>();
 
@@ -64,7 +64,7 @@ class Tracks {
 const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
 
 describe('Chrome trace events', () => {
-  it('are each of their phase, on a track that has a name of its own', () => {
+  it('have the fields required by their phase and belong to uniquely named tracks', () => {
     for (const run of RUNS) {
       const events = eventsOf(run);
       const names = new Map(events.flatMap((e) => (e.ph === 'M' ? [[e.tid, e.args!.name!]] : [])));
@@ -101,7 +101,7 @@ describe('Chrome trace events', () => {
     }
   });
 
-  it('have one track for the requests of a session, one request after another', () => {
+  it('put the requests of a session on one track, without overlap', () => {
     for (const run of RUNS) {
       const open = new Map<string | number, string | null>();
       for (const { ph, id, cat, name } of eventsOf(run)) {

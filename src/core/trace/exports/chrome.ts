@@ -1,5 +1,5 @@
-// A run as Chrome trace events, which Perfetto and chrome://tracing open: a track for each node, disk and client, and one for the requests of each
-// session; syncs and requests as spans, messages as arrows, landmarks as instants. Times are virtual microseconds.
+// Exports a run in the Chrome Trace Event Format, for Perfetto and chrome://tracing. Each node, disk, client and session has a track. Syncs
+// and requests are spans, messages are flow arrows, and landmarks are instant events. Times are virtual microseconds.
 import { isClient, nameOf, type Address, type Micros, type NodeId, type SessionId } from '../../../base/units.ts';
 import { printOperation, printSession } from '../../../protocols/common/entry.ts';
 import type { AnyFlight, AnyRecord } from '../../sim/events.ts';
@@ -22,7 +22,7 @@ interface Track {
   readonly tid: number;
 }
 
-/** No track has a process’s number, and none that of another: Perfetto names a track by its number alone. */
+/** Process and track IDs must all be distinct, because Perfetto identifies a track by its number alone. */
 const NODES = 10_001;
 const CLIENTS = 10_002;
 const DISKS = 1_000;
@@ -32,16 +32,16 @@ const trackOf = (a: Address): Track => (a === 0 ? WORLD : { pid: isClient(a) ? C
 const diskOf = (n: NodeId): Track => ({ pid: NODES, tid: DISKS + n });
 const trackName = (tid: number): string => (tid > DISKS ? `${nameOf(tid - DISKS)} disk` : nameOf(tid));
 
-/** Moments of the drawing in a microsecond, and how much of one a message takes. */
+/** Number of distinct timestamps per microsecond. A message span lasts half of such a tick. */
 const MOMENTS = 100;
 const MESSAGE_MICROS = 0.005;
 
-/** The file's lines: together one JSON object. */
+/** Writes a Chrome trace. The lines together form one JSON object. */
 export class ChromeTrace implements Writer {
   private readonly named = new Set<number>();
-  /** Messages whose arrow has begun. */
+  /** IDs of messages whose flow arrow has started. */
   private readonly flying = new Set<number>();
-  /** Sessions that have a track, and those that wait for an answer. */
+  /** Sessions that already have a track. `waiting` holds those with an outstanding request. */
   private readonly sessions = new Set<SessionId>();
   private readonly waiting = new Set<SessionId>();
   private last = -1;
@@ -88,7 +88,7 @@ export class ChromeTrace implements Writer {
     for (const n of worldNotes) if (n.kind === 'dropped') this.flying.delete(n.flight.id);
     for (const flight of sent) {
       const { id, from, to, message, fate } = flight;
-      // One that is delayed by hand is put back under its own number: its arrow has begun.
+      // A manually delayed message is requeued with the same ID, so its arrow has already started.
       if (from === to || isHeartbeat(message) || fate !== 'arrive' || this.flying.has(id)) continue;
       this.flying.add(id);
       yield* this.arrow(flight, at, 's');
@@ -105,13 +105,14 @@ export class ChromeTrace implements Writer {
     ];
   }
 
-  // An arrow is bound to the span that is open on its track at its time. So no two of them begin at the same time.
+  // Returns a unique timestamp, because an arrow binds to whichever span is open on its track at that time.
   private moment(at: Micros): number {
     this.last = Math.max(at * MOMENTS, this.last + 1);
     return this.last / MOMENTS;
   }
 
-  // A request that is redirected or sent again goes on. All of a session have one id, which makes them one track; its first event names it.
+  // A redirected or retried request continues its span. Requests of a session share one ID and therefore one track, named by its first
+  // event.
   private *requests({ worldNotes, at }: AnyRecord): Generator<TraceEvent> {
     for (const n of worldNotes) {
       if (n.kind !== 'answered' && n.kind !== 'invoke') continue;

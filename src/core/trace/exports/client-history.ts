@@ -1,13 +1,13 @@
-// What the clients did, as checkers of histories read it: one JSON object a line in the shape of Jepsen's operations (`process`, `type`, `f`,
-// `value`). An operation that was not answered ends with `info`. One whose answer was on its way when the run ended, or is lost, ends with that
-// answer: a run that a check stops has just given the wrong one.
+// Exports the client history as JSON lines in Jepsen's operation format (`process`, `type`, `f`, `value`). An unanswered operation ends
+// with `info`. If a reply was sent but not received, the operation ends with that reply, because a run stopped by a check may have just
+// sent the incorrect reply.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
 import type { ReadMode, Reply } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { Told } from './executed.ts';
 import type { Writer } from './writer.ts';
 
-/** A process has one operation at a time: a session, here. */
+/** One Jepsen history operation. `process` is the session, which has one outstanding operation at a time. */
 export interface HistoryLine {
   readonly index: number;
   readonly process: number;
@@ -15,26 +15,26 @@ export interface HistoryLine {
   readonly f: Operation['op'];
   readonly key: string;
   readonly value: string | null;
-  /** In nanoseconds, as Jepsen has it. */
+  /** In nanoseconds, as Jepsen requires. */
   readonly time: number;
   readonly event: EventNumber;
-  /** Of a `cas`: the version that it asked for. */
+  /** The expected version of a `cas`. */
   readonly expect?: number;
   readonly version?: number;
   readonly ok?: boolean;
   readonly mode?: ReadMode;
-  /** False: the answer had not come to its client. */
+  /** Set to false if the reply never reached the client. */
   readonly received?: false;
 }
 
 interface Asked {
   readonly sequence: number;
   readonly operation: Operation;
-  /** The first answer that a node has sent. */
+  /** The first reply sent by any node. */
   reply: Reply | null;
 }
 
-/** What each event adds to the history, and how it ends; as lines of the one form or the other. */
+/** Writes the client history. `print` formats each operation and defaults to JSON. */
 export class ClientHistory implements Writer {
   private index = 0;
   private last: { readonly at: Micros; readonly number: EventNumber } = { at: 0, number: 0 };

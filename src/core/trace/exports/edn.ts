@@ -1,8 +1,8 @@
-// The clients' history in EDN, the notation of Clojure, as Knossos and Jepsen's checkers judge it by their model `multi-register`: each operation is a
-// transaction (`:f :txn`) of one read or write of a key. That model knows values, not versions.
+// Exports the client history in EDN for the `multi-register` model of Knossos and Jepsen. Each operation is a transaction (`:f :txn`) with
+// one read or write. The model has values but no versions.
 import type { HistoryLine } from './client-history.ts';
 
-/** A value that is not quoted. */
+/** An EDN keyword, printed as `:name`. */
 class Keyword {
   readonly name: string;
   constructor(name: string) {
@@ -13,13 +13,13 @@ class Keyword {
 const TXN = new Keyword('txn');
 const READ = new Keyword('read');
 const WRITE = new Keyword('write');
-/** What a key holds that is not there. The model takes a read of nil as a read of anything. */
+/** The value of an absent key. The model treats a read of nil as matching any value, so nil cannot be used. */
 const ABSENT = new Keyword('absent');
 
-/** The process that makes keys absent before the first operation on them; no session has this number. */
+/** Pseudo process that initializes each key to absent. No session has this ID. */
 const BEFORE = 0;
 
-/** The lines for each operation. One owner, for one run. */
+/** Formats history operations as EDN lines. Stateful; use one instance per run. */
 export class EdnHistory {
   private readonly keys = new Set<string>();
   private index = 0;
@@ -32,7 +32,7 @@ export class EdnHistory {
       yield this.print({ process: BEFORE, type: new Keyword('invoke'), ...first });
       yield this.print({ process: BEFORE, type: new Keyword('ok'), ...first });
     }
-    // A compare-and-set that changed nothing has failed, in Jepsen's words: it did not take place.
+    // Jepsen uses `:fail` for an operation that had no effect, such as a failed compare-and-set.
     const ended = new Keyword(op === 'cas' && ok === false ? 'fail' : type);
     const more = { op: new Keyword(op), key, expect, version, ok, mode: mode && new Keyword(mode), received };
     yield this.print({ process, type: ended, f: TXN, value: [transaction(line)], ...more, time, event });
@@ -46,7 +46,7 @@ export class EdnHistory {
 function transaction({ type, f, key, value, ok, mode }: HistoryLine): readonly unknown[] {
   if (f === 'put' || f === 'cas') return [WRITE, key, value];
   if (f === 'delete') return [ok === false ? READ : WRITE, key, ABSENT];
-  // A stale read promises no more than that the value was there once.
+  // A stale read guarantees only that the value existed at some time, so it is exported as nil.
   return [READ, key, type === 'ok' && mode !== 'stale' ? (value ?? ABSENT) : null];
 }
 

@@ -1,5 +1,5 @@
-// What one engine event gives as facts for programs outside (docs/reference/event-lines.md), in an order in which each follows from those before it: what
-// happened, crashes, what took effect in memory, writes, sends. Facts have no numbers yet; event-lines.ts gives them.
+// Converts an engine event into the facts of the event-lines export (docs/reference/event-lines.md), in causal order: trigger, crashes,
+// in-memory changes, writes, sends. `event-lines.ts` numbers them.
 import { printDigest } from '../../../base/digest.ts';
 import { isClient, nameOf, type Address, type NodeId } from '../../../base/units.ts';
 import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
@@ -18,7 +18,7 @@ export interface Fact {
 
 const named = (a: Address): string | null => (a === 0 ? null : nameOf(a));
 
-/** All facts of the event that are neither of messages nor of what the event itself is, in order. `crashes` come before or after. */
+/** Returns the event's facts in order, excluding its trigger and messages. A crash caused by a full disk comes after the writes. */
 export function factsOf({ record, world, violation }: Executed): readonly Fact[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
@@ -37,7 +37,7 @@ function violationFact(v: NonNullable<Executed['violation']>): Fact {
   return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(nameOf), slot, says, facts };
 }
 
-// Of a power failure the record names no writer: it is the node on whose disk the row lies.
+// A power failure has no acting node, so the writer is found by searching the disks for the row.
 function writeFact(row: DiskRow, record: EventRecord, world: World): Fact {
   const writer = record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => lies(row, n.disk.rows))?.id ?? 0);
   return { kind: 'write', node: named(writer), lsn: row.lsn, record: plain(row.record) };
@@ -48,7 +48,7 @@ function lies(row: DiskRow, rows: { readonly length: number; get(i: number): Dis
   return false;
 }
 
-/** A fact about what the world did to a node, a disk or a client. */
+/** Converts a world note about a node, disk or client. */
 function worldFact(n: WorldNote, record: EventRecord): readonly Fact[] {
   switch (n.kind) {
     case 'invoke':
@@ -76,19 +76,19 @@ function clientFact(kind: string, n: ClientNote, more: object): Fact {
   return { kind, node: client, client, session, sequence, operation, ...more };
 }
 
-/** How a read that was just sent is to be answered. */
+/** Returns the read mode of the request that the session sent in this event. */
 function modeAsked(record: EventRecord, session: number): string {
   for (const { message: m } of record.sent) if (m.type === 'Request' && m.session === session) return m.mode;
   return 'log';
 }
 
-/** A time-out of a client: the request is the one that it sends again. */
+/** Returns the facts for a client timeout, taken from the request that the client resends. */
 export function timeoutFacts(record: EventRecord): readonly Fact[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) => (n.kind === 'invoke' ? [clientFact('timeout', n, { mode: modeAsked(record, n.session) })] : []));
 }
 
-/** What an input is, and what it does to a disk. */
+/** Returns the facts for an input and any disk fault that it causes. */
 export function inputFacts(input: Input, record: EventRecord): readonly Fact[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
@@ -105,7 +105,7 @@ const DISK_FAULTS: Partial<Record<Input['kind'], string>> = {
   'battery-failure': 'battery-failed',
 };
 
-// What took effect in a node's memory; the notes that an outside program has no use for give nothing.
+// Converts a protocol note. Notes that external tools do not need produce no facts.
 function noteFact(n: Note, by: NodeId, record: EventRecord, world: World): readonly Fact[] {
   const node = nameOf(by);
   switch (n.kind) {

@@ -1,11 +1,11 @@
-// The form of event lines (docs/reference/event-lines.md): every field of the table is there, numbers rise, causes lie before, messages end once.
+// Checks the event-lines format against docs/reference/event-lines.md.
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../search/run-seed.ts';
 import { EventLines } from './event-lines.ts';
 import { execute } from './executed.ts';
 import { written } from './writer.ts';
 
-/** The fields of each kind beside event, step, at, node, kind and cause. */
+/** Required fields of each kind, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   send: ['id', 'from', 'to', 'message'],
   deliver: ['id'],
@@ -56,7 +56,7 @@ describe('event lines', () => {
     expect(header).toContain('"members":["n1"');
   });
 
-  it('have rising numbers, time that does not go back, causes that lie before, and the fields of their kind', { tags: ['slow'] }, () => {
+  it('have consecutive numbers, monotonic times, earlier causes and all required fields', { tags: ['slow'] }, () => {
     const kinds = new Set<string>();
     for (let seed = 1; seed <= 20; seed++) {
       const [, ...lines] = linesOf(seed);
@@ -75,7 +75,7 @@ describe('event lines', () => {
     expect([...kinds].sort()).toEqual(Object.keys(FIELDS).sort());
   });
 
-  it('a message is sent before it comes, and ends at most once', { tags: ['slow'] }, () => {
+  it('send a message before it is delivered or dropped, and end it at most once', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const open = new Set<number>();
       const notInFlight: number[] = [];

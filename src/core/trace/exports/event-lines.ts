@@ -1,5 +1,5 @@
-// A run as event lines (docs/reference/event-lines.md): a header, then one JSON object for each fact, for programs that know nothing of Synod. It keeps
-// what is under way, so that a run of a million events is written as it is executed.
+// Exports a run as event lines (docs/reference/event-lines.md) for external tools: a header, then one JSON object per fact. Output is
+// streamed while the run executes.
 import type { EventNumber } from '../../../base/units.ts';
 import { nameOf } from '../../../base/units.ts';
 import { initialMembers } from '../../sim/config.ts';
@@ -15,7 +15,6 @@ import type { Writer } from './writer.ts';
 export const EVENTS_FORMAT = 'synod-events';
 export const EVENTS_VERSION = 1;
 
-/** The header, then the facts of each event. */
 export class EventLines implements Writer<Executed> {
   private readonly header: RunHeader;
   private readonly numbering = new Numbering();
@@ -49,14 +48,14 @@ function headerLine({ config, disks }: RunHeader): object {
   return { format: EVENTS_FORMAT, version: EVENTS_VERSION, seed: config.seed, configuration: config, nodes, members, ...variants, ...rows };
 }
 
-/** Numbers facts, and knows which line caused which. One owner, for one run. */
+/** Numbers facts and links each to its cause. Stateful; use one instance per run. */
 class Numbering {
   private next = 1;
-  /** For each engine event its first line, or, where it has none, that of its cause. */
+  /** For each engine event, the number of its first line, or of its cause's line if it produced none. */
   private readonly lineOf: (number | null)[] = [];
-  /** Messages under way: where they were sent, and what a copy is a copy of. */
+  /** In-flight messages by ID: the line that sent them and the original ID if they are duplicates. */
   private readonly open = new Map<number, { readonly line: number; readonly id: number; readonly own: boolean }>();
-  /** Messages that have come to a node and wait there, paused or busy as it is. */
+  /** IDs of the messages waiting at each paused or busy node. */
   private readonly waiting = new Map<number, Set<number>>();
 
   take(executed: Executed): readonly object[] {
@@ -106,7 +105,7 @@ class Numbering {
     }
   }
 
-  // What a paused or busy node puts aside is delivered when its turn comes.
+  // A message queued at a paused or busy node counts as delivered only when it is handled.
   private delivered(flight: Flight, { record }: Executed): readonly Fact[] {
     const { id, to } = flight;
     const waits = this.waiting.get(to) ?? new Set();
@@ -119,7 +118,7 @@ class Numbering {
     return [{ kind: 'deliver', node: nameOf(to), ...this.close(id) }];
   }
 
-  // Dropped by hand, or gone with the memory of the node at which they waited, or, in a power failure, wherever they were.
+  // Returns drops of messages that the user dropped, that waited at a crashed node, or that a power failure destroyed.
   private lostWith({ record, world }: Executed): readonly Fact[] {
     const facts: Fact[] = [];
     const power = record.happening.kind === 'input' && record.happening.input.kind === 'power-failure';
@@ -144,7 +143,7 @@ class Numbering {
     return sent === id ? { id } : { id: sent, copy: id };
   }
 
-  // A message that is delayed or copied by hand is put back under its own number: it was sent before.
+  // A manually delayed or duplicated message is requeued with its existing ID and must not be reported as sent again.
   private launch(flight: Flight, happening: Executed['record']['happening'], put: (fact: Fact) => void): void {
     const { id, from, to, message } = flight;
     if (this.open.has(id)) return;

@@ -1,5 +1,5 @@
-// A run executed again for whoever writes it down: one event after another with the checks on, from a header and a journal. It keeps nothing;
-// the world that comes with an event is the live one, and is another at the next.
+// Replays a run for export, one event at a time with checks enabled. The world yielded with each event is live and changes at the next
+// event.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
 import { makeChecks } from '../../checks/any-checks.ts';
@@ -11,29 +11,29 @@ import { makeAnyWorld, type World } from '../../sim/world.ts';
 import { describe } from '../../narration/describe.ts';
 import type { DescribedEvent } from '../../narration/described.ts';
 
-/** An event, as every engine can tell it, earlier ones too. */
+/** The event data that every engine version can supply to an exporter. */
 export interface Told {
   readonly record: AnyRecord;
-  /** The event in words. */
+  /** Computes the event's description on demand. */
   readonly said: () => DescribedEvent;
 }
 
-/** The same by today’s engine: with the world as the event left it. */
+/** An event from the current engine, with the world state after it. */
 export interface Executed<P extends AnyProtocol = MultiPaxos> extends Told {
   readonly record: EventRecord<P>;
   readonly world: World<P>;
-  /** What the checks found at this event; only the first of a run is told. */
+  /** The violation detected at this event. Only the first violation of a run is reported. */
   readonly violation: Violation | null;
 }
 
-/** One line of history: what it started from, all inputs, and how many events it has. */
+/** A single branch flattened for replay: the header, all inputs and the event count. */
 export interface Course {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly events: EventNumber;
 }
 
-/** The course of a branch: its ancestors' inputs below each fork, then its own. */
+/** Flattens a branch: its ancestors' inputs before each fork, then its own. */
 export function courseOf(run: Run, branch = run.current): Course {
   const last = run.branches.find((b) => b.id === branch);
   const parts: (readonly JournalEntry[])[] = [];
@@ -47,8 +47,8 @@ export function courseOf(run: Run, branch = run.current): Course {
 }
 
 /**
- * Executes the course to its end, or to where nothing is scheduled any more. `P`: the protocol that its header names.
- * @throws AssertionFailure where the journal says what cannot be.
+ * Replays a run to its end, or until nothing is scheduled. `P` must match the header's protocol.
+ * @throws AssertionFailure if the journal is inconsistent.
  */
 export function* execute<P extends AnyProtocol = MultiPaxos>(course: Course): Generator<Executed<P>> {
   const world = makeAnyWorld(course.header) as World<P>;

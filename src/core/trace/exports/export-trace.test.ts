@@ -1,4 +1,3 @@
-// The one entry to exports: a run in parts is the run in one piece; parts are small, rise to the end, and stop when nobody asks for more.
 import { describe, expect, it } from 'vitest';
 import { sample } from '../testing.ts';
 import { EventLines } from './event-lines.ts';
@@ -7,7 +6,7 @@ import { EXPORTS, exportNamed, exportTrace } from './exports.ts';
 import { written } from './writer.ts';
 
 describe('an export', () => {
-  it('in parts is the whole, for every format, and says how far it is', () => {
+  it('yields chunks with monotonic progress that concatenate to the full text', () => {
     for (const { id, extension } of EXPORTS) {
       const parts = [...exportTrace(sample.run, id)];
       expect(parts.length).toBeGreaterThan(1);
@@ -20,13 +19,13 @@ describe('an export', () => {
     expect([...exportTrace(sample.run, 'events')].map((p) => p.text).join('')).toBe(whole);
   });
 
-  it('of another branch is that branch’s', () => {
+  it('uses the requested branch', () => {
     const fork = { id: 1, name: 'before', parent: 0, forkEvent: 20, tip: 20 };
     const run = { ...sample.run, branches: [sample.run.branches[0]!, fork] };
     expect([...exportTrace(run, 'events', { branch: 1 })]).toMatchObject([{ done: 20, total: 20 }]);
   });
 
-  it('stops when it is told to', () => {
+  it('stops when the generator is closed', () => {
     const parts = exportTrace(sample.run, 'events');
     expect(parts.next().value).toMatchObject({ total: 300 });
     parts.return(undefined);

@@ -1,5 +1,5 @@
-// The exports, opened: by the tool's own code where there is a package of it (Mermaid, EDN, CSV), by what its documents demand otherwise, over
-// random runs with faults.
+// Validates exports of random runs with faults, using a real parser where a package exists (Mermaid, EDN, CSV) and the documented format
+// otherwise.
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { csvParse } from 'd3-dsv';
@@ -19,7 +19,7 @@ const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
 
 const textOf = (writer: Writer, run: Course): string => [...written(writer, execute(run))].map((l) => `${l}\n`).join('');
 
-/** Mermaid in its small build: a script for a page, which leaves its one name where it runs. */
+/** Loads Mermaid's tiny build, a browser script that defines a global, in a VM context. */
 function mermaid(): { readonly parse: (text: string) => Promise<unknown> } {
   const page = { console, setTimeout, structuredClone };
   const script = readFileSync('node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js', 'utf8');
@@ -27,10 +27,9 @@ function mermaid(): { readonly parse: (text: string) => Promise<unknown> } {
 }
 
 describe('ShiViz', () => {
-  // As its own page opens a file: the first line is the expression, from the beginning to the end of a line; the second one parts runs, and is empty
-  // where there is one run; the log comes after. Event, host and clock are named, a host is in its own clock, each host's own times rise from 1
-  // without a hole, and nothing is known that has not happened.
-  it('finds every event by the expression that the file begins with, and every clock is one', () => {
+  // Follows ShiViz's file format: line 1 is the parsing regex, line 2 is the run delimiter (empty for a single run), then the log. Each
+  // host's own clock counts up from 1 without gaps, and no clock refers to a future event.
+  it("matches every event with the file's regex, and all vector clocks are valid", () => {
     for (const run of RUNS) {
       const [expression, delimiter, ...lines] = textOf(new ShivizLog(), run).trimEnd().split('\n');
       expect(delimiter).toBe('');
@@ -52,23 +51,19 @@ describe('ShiViz', () => {
 });
 
 describe('Mermaid', () => {
-  it(
-    'Mermaid itself parses every diagram, at the length that it reads, and none with a line that is wrong',
-    { tags: ['slow'] },
-    async () => {
-      const { parse } = mermaid();
-      for (const run of RUNS.slice(0, 2)) {
-        const diagram = textOf(new MermaidSequence(run.header), run);
-        expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
-        expect(diagram.length).toBeLessThan(50_000);
-        expect(diagram.split('->>').length).toBeGreaterThan(20);
-      }
-      await expect(parse('sequenceDiagram\n  n1->n2\n')).rejects.toThrow('Parse error');
-    },
-  );
+  it('parses every exported diagram within the size limit, and rejects an invalid diagram', { tags: ['slow'] }, async () => {
+    const { parse } = mermaid();
+    for (const run of RUNS.slice(0, 2)) {
+      const diagram = textOf(new MermaidSequence(run.header), run);
+      expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
+      expect(diagram.length).toBeLessThan(50_000);
+      expect(diagram.split('->>').length).toBeGreaterThan(20);
+    }
+    await expect(parse('sequenceDiagram\n  n1->n2\n')).rejects.toThrow('Parse error');
+  });
 });
 
-describe('the clients’ history', () => {
+describe('client history', () => {
   it('a process has one operation at a time; every operation ends once', () => {
     for (const run of RUNS) {
       const open = new Set<number>();
@@ -84,7 +79,7 @@ describe('the clients’ history', () => {
   });
 });
 
-/** A line of the history in EDN, as Jepsen's checkers see it. */
+/** A parsed operation of the EDN history. */
 interface Op {
   readonly process: number;
   readonly type: string;
@@ -99,9 +94,9 @@ const ednOf = (run: Course): readonly Op[] => {
   return lines.map((l) => parseEDNString(l, { mapAs: 'object', keywordAs: 'string' }) as unknown as Op);
 };
 
-describe('the clients’ history in EDN', () => {
-  // What Knossos asserts of a history, and its model of many registers of an operation.
-  it('has operations that Knossos’ multi-register takes', () => {
+describe('client history in EDN', () => {
+  // Mirrors the assertions of Knossos and its multi-register model.
+  it('contains only operations valid for the Knossos multi-register model', () => {
     for (const run of RUNS) {
       const open = new Map<number, Op>();
       const keys = new Set<string>();
@@ -122,7 +117,7 @@ describe('the clients’ history in EDN', () => {
     }
   });
 
-  it('keeps every character of a value', () => {
+  it('preserves every character of a value', () => {
     const value = '"q\\" \b\f\n\t é ∅ ; #{}';
     const lines = [...new EdnHistory().of({ index: 0, process: 1, type: 'ok', f: 'get', key: 'x', value, time: 0, event: 0 })];
     expect(lines.at(-1)).toMatch(/^\{:process 1, :type :ok, :f :txn, :value \[\[:read "x" "/);
@@ -132,7 +127,7 @@ describe('the clients’ history in EDN', () => {
 });
 
 describe('metrics', () => {
-  it('a CSV reader gives whole numbers under named columns, and their sums are those of the run', () => {
+  it('parse as CSV with integer columns whose sums match the run', () => {
     for (const run of RUNS) {
       const rows = csvParse(textOf(new MetricsCsv(100_000, PAXOS_READER), run));
       const sum = (column: string): number => rows.reduce((n, r) => n + Number(r[column]), 0);

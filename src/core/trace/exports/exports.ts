@@ -1,5 +1,4 @@
-// The one entry to all exports that are texts: the list of them, and a run written as one. A run is written in parts, so that whoever asked can
-// pause, say how far it is, or stop: a generator that is not asked for its next part does nothing more.
+// Entry point for all text exports. Output is generated lazily in chunks, so the caller can pause, report progress or cancel.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
@@ -19,15 +18,15 @@ import type { Writer } from './writer.ts';
 export { EXPORTS, type ExportFormat, type ExportId } from './formats.ts';
 
 export interface ExportOptions {
-  /** Which branch, with what came before it; the current one where nothing is said. */
+  /** The branch to export, including its inherited history. Defaults to the current branch. */
   readonly branch?: number;
-  /** The stretch of one row of metrics. */
+  /** Virtual time covered by each metrics row. */
   readonly every?: Micros;
-  /** How many events are left out at the beginning, where the format can do without them. */
+  /** Number of initial events to skip, for formats that support it. */
   readonly from?: EventNumber;
 }
 
-/** A piece of the text, perhaps an empty one, and how many events are behind it. */
+/** A chunk of export text, possibly empty, with the number of events processed so far. */
 export interface ExportPart {
   readonly text: string;
   readonly done: EventNumber;
@@ -36,13 +35,13 @@ export interface ExportPart {
 
 const EVERY: Micros = 100_000;
 
-/** Events, and characters, after which a part is given out. */
+/** A chunk is yielded after this many events or characters. */
 const PART_EVENTS = 200;
 const PART_CHARACTERS = 32_768;
 
 type Make<E extends Told> = (header: RunHeader, every: Micros, from: EventNumber) => Writer<E>;
 
-/** These need to know no more of an event than every engine tells. */
+/** Writers that need only event records, and so work with every engine version. */
 const OF_EVENTS = {
   shiviz: () => new ShivizLog(),
   chrome: () => new ChromeTrace(),
@@ -55,7 +54,7 @@ const OF_EVENTS = {
   csv: (header, every) => new MetricsCsv(every, readerOf(header)),
 } satisfies Readonly<Record<string, Make<Told>>>;
 
-/** These look at the nodes and their disks, and know Multi-Paxos only (`whyNotExported`). */
+/** Writers that inspect node and disk state. They support only Multi-Paxos (see `findExportError`). */
 const OF_WORLDS = {
   events: (header) => new EventLines(header),
   itf: (header) => new ItfTrace(header),
@@ -63,24 +62,23 @@ const OF_WORLDS = {
 
 const WRITERS: Readonly<Record<ExportId, Make<Executed>>> = { ...OF_EVENTS, ...OF_WORLDS };
 
-/** Whether the export can be made from what any engine tells of a run’s events. */
+/** True if the format needs only event records, so that legacy engines can export it too. */
 export const isOfEvents = (id: string): id is keyof typeof OF_EVENTS => Object.hasOwn(OF_EVENTS, id);
 
-/** The format of this name. */
 export const exportNamed = (id: string): (ExportFormat & { readonly id: ExportId }) | undefined => EXPORTS.find((e) => e.id === id);
 
 /**
- * The run as a text of this format, in parts of a few milliseconds’ work.
- * @throws AssertionFailure where the journal says what cannot be.
+ * Exports a run in the given format, in chunks that each take a few milliseconds.
+ * @throws AssertionFailure if the journal is inconsistent.
  */
 export const exportTrace = (run: Run, id: ExportId, options: ExportOptions = {}): Generator<ExportPart> =>
   exportCourse(courseOf(run, options.branch), id, options);
 
-/** The same for one line of history. */
+/** Like `exportTrace`, but for an already flattened branch. */
 export const exportCourse = (course: Course, id: ExportId, { every = EVERY, from = 0 }: ExportOptions = {}): Generator<ExportPart> =>
   inParts(WRITERS[id](course.header, every, from), execute(course), course.events);
 
-/** The same for a run that another engine executes: `told` are its events, `total` of them. */
+/** Like `exportTrace`, but for `total` events supplied by another engine. */
 export const exportTold = (
   header: RunHeader,
   told: Iterable<Told>,

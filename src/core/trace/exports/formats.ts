@@ -1,20 +1,20 @@
-// The list of exports that are texts, for whoever offers them: apart from what writes them, so that a list needs no engine.
+// Metadata of the text export formats. It is separate from the writers so that listing formats does not load the engine.
 import type { Config } from '../../sim/config.ts';
 
 export interface ExportFormat {
-  /** As the command line has it. */
+  /** Format name on the command line. */
   readonly id: string;
   readonly title: string;
-  /** Of a file’s name, with its dot. */
+  /** File name extension, including the dot. */
   readonly extension: string;
   readonly mime: string;
-  /** What opens it, for a person who chooses. */
+  /** Description shown to the user when choosing a format. */
   readonly sentence: string;
-  /** Whether `every` matters. */
+  /** True if the format uses the `every` interval option. */
   readonly hasStretches?: true;
-  /** It can begin in the middle of a run. */
+  /** True if the export can start in the middle of a run. */
   readonly startsAnywhere?: true;
-  /** It is defined by ballots, promises and votes. */
+  /** True if the format is defined in terms of Multi-Paxos ballots, promises and votes. */
   readonly paxosOnly?: true;
 }
 
@@ -83,7 +83,7 @@ export const EXPORTS = [
 
 export type ExportId = (typeof EXPORTS)[number]['id'];
 
-/** Why a run cannot be written in the format; null: it can. */
+/** Returns an error message if the format does not support the run's protocol, otherwise null. */
 export function whyNotExported(id: string, { protocol }: Config): string | null {
   const all: readonly ExportFormat[] = EXPORTS;
   if (protocol !== 'raft' || all.find((f) => f.id === id)?.paxosOnly !== true) return null;

@@ -1,5 +1,5 @@
-// Values of the Informal Trace Format (Apalache’s ADR-015) as texts: whole numbers, sets, tuples, functions, variants; and how ballots, entries and
-// messages of Synod are such values (docs/reference/exports.md, ITF). A text, not an object: a state is put together from texts that did not change.
+// Encodes values in the Informal Trace Format (Apalache ADR-015; see docs/reference/exports.md). Encoders return JSON text rather than
+// objects, so that states can reuse unchanged strings.
 import { nameOf } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry, printOperation, printSession, type Entry } from '../../../protocols/common/entry.ts';
@@ -15,12 +15,12 @@ const record = (fields: Readonly<Record<string, string>>): string =>
     .map(([k, v]) => `${str(k)}:${v}`)
     .join()}}`;
 
-/** No ballot, as Lamport’s specification has it. */
+/** The "no ballot" value, -1, as in Lamport's specification. */
 export const NONE = int(-1);
-/** A ballot is a natural number, in the same order: 100 times its round, and its node. */
+/** Encodes a ballot as the order-preserving integer `100 * round + node`. */
 export const bal = (b: Ballot): string => (b.round === 0 ? NONE : int(100 * b.round + b.node));
 
-/** An entry by what makes it another one than every other. */
+/** Encodes an entry as a string that identifies it uniquely. */
 export function val(e: Entry): string {
   if (e.type === 'noop') return str('no-op');
   if (e.type === 'configuration') return str(printEntry(e));
@@ -29,7 +29,7 @@ export function val(e: Entry): string {
 
 const link = ({ from, to }: Flight) => ({ from: str(nameOf(from)), to: str(nameOf(to)) });
 
-/** A message of the two phases, or null for any other. */
+/** Encodes a Phase 1 or Phase 2 message. Returns null for other messages. */
 export function msg(f: Flight): string | null {
   const { message: m } = f;
   const variant = (fields: Readonly<Record<string, string>>): string => `{"tag":"${m.type}","value":${record({ ...link(f), ...fields })}}`;
@@ -50,7 +50,7 @@ export function msg(f: Flight): string | null {
 const LINK = 'from: Str, to: Str, bal: Int';
 const VOTES = 'Set(<<Int, Int, Str>>)';
 
-/** The variables, with their types in Apalache’s words. */
+/** The state variables and their Apalache types. */
 export const VARIABLES = {
   ballots: 'Set(Int)',
   promises: 'Str -> Int',

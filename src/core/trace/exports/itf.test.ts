@@ -1,5 +1,5 @@
-// ITF traces against ADR-015 of Apalache: the form of a trace, of a state and of every expression; the types that the trace itself declares; and
-// that the states say what is true of Paxos, which a broken run's do not.
+// Validates ITF traces against Apalache ADR-015 and their declared types, and checks that the states satisfy Paxos invariants unless a rule
+// is disabled.
 import { describe, expect, it } from 'vitest';
 import { runSeed, SEARCH_DEFAULTS } from '../../search/run-seed.ts';
 import { execute, type Course } from './executed.ts';
@@ -16,7 +16,7 @@ interface Trace {
 
 const traceOf = (run: Course): Trace => JSON.parse([...written(new ItfTrace(run.header), execute(run))].join('\n')) as Trace;
 
-// Thousands of values: one assertion each would take longer than the rest.
+// Throws directly, because calling `expect` for thousands of values would dominate the test time.
 function demand(holds: boolean, v: Value, what: string): void {
   if (!holds) throw new Error(`${JSON.stringify(v)} is not ${what}`);
 }
@@ -31,7 +31,7 @@ function list(v: Value): readonly Value[] {
 
 const known = new Map<string, readonly string[]>();
 
-/** Splits at the top level of a type. */
+/** Splits a type expression at top-level occurrences of `at`. Memoized. */
 function split(type: string, at: string): readonly string[] {
   const before = known.get(type + at);
   if (before !== undefined) return before;
@@ -48,7 +48,7 @@ function split(type: string, at: string): readonly string[] {
   return trimmed;
 }
 
-/** The value is an expression of the ADR, and of this type of Apalache's. */
+/** Asserts that the value is a valid ITF expression of the given Apalache type. */
 function fits(v: Value, type: string): void {
   const variants = split(type, '|');
   if (variants.length > 1) fitsVariant(v, variants);
@@ -86,7 +86,7 @@ const pairs = (v: Value): readonly (readonly [string, Value])[] => (v as { '#map
 const items = (v: Value): readonly Value[] => (v as { '#set': Value[] })['#set'];
 const tuple = (v: Value): readonly Value[] => (v as { '#tup': Value[] })['#tup'];
 
-/** Slots for which more than one value is called chosen, or one that no majority of disks has voted for in one ballot. */
+/** Returns the chosen values that conflict with another in the same slot, or lack durable votes from a majority in one ballot. */
 function broken({ states }: Trace): string[] {
   const last = states.at(-1)!;
   const disks = pairs(last['votes']!).map(([, votes]) => new Set(items(votes).map((v) => JSON.stringify(tuple(v)))));
@@ -101,7 +101,7 @@ function broken({ states }: Trace): string[] {
 }
 
 describe('ITF', () => {
-  it('is of the form of ADR-015, every state has every variable, and each is of its type', () => {
+  it('conforms to ADR-015, and every state has all variables with their declared types', () => {
     for (const seed of [1, 8]) {
       const trace = traceOf(runSeed(seed, { ...SEARCH_DEFAULTS, maxEvents: 1200 }));
       expect(Object.keys(trace).sort()).toEqual(['#meta', 'states', 'vars']);
@@ -115,7 +115,7 @@ describe('ITF', () => {
     }
   });
 
-  it('promises never fall, and what is chosen has its quorum', () => {
+  it('promises never decrease, and every chosen value has a quorum', () => {
     const steady = { nodes: 3, lossPpm: 20_000, seed: 5, diskKibPerSecond: 0, cardKibPerSecond: 0 };
     const { header } = runSeed(2);
     const trace = traceOf({ header: { config: { ...header.config, ...steady, switches: [] } }, journal: [], events: 1500 });
@@ -129,7 +129,7 @@ describe('ITF', () => {
       }
   });
 
-  it('shows what a broken rule does', () => {
+  it('exposes the effect of a disabled rule', () => {
     for (let seed = 1; seed < 40; seed++) {
       const run = runSeed(seed, { switches: ['small-quorum'], maxEvents: 1500 });
       if (run.violation !== null && broken(traceOf(run)).length > 0) return;
@@ -137,7 +137,7 @@ describe('ITF', () => {
     expect.unreachable('no run of a small quorum shows a value without a quorum');
   });
 
-  it('ends at its bounds, and says so', () => {
+  it('stops at the size limit and marks the trace incomplete', () => {
     const { header } = runSeed(1);
     const trace = traceOf({ header: { config: { ...header.config, clients: 6, thinkMicros: 0 } }, journal: [], events: 60_000 });
     expect(trace['#meta']).toMatchObject({ complete: false, description: expect.stringContaining('at most') });

@@ -1,5 +1,5 @@
-// A run as a trace in the Informal Trace Format, for tools of TLA+: the variables that a specification of Paxos has, a state wherever one of them
-// changes. What a disk holds counts, as in a specification whose acceptors forget nothing; heartbeats, reads and clients are not in it.
+// Exports a run in the Informal Trace Format for TLA+ tools, with one state per change of a Paxos variable. Only durable data counts,
+// matching a specification whose acceptors never forget. Heartbeats, reads and clients are omitted.
 import { nameOf, type NodeId } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { EventRecord } from '../../sim/events.ts';
@@ -11,19 +11,19 @@ import type { Executed } from './executed.ts';
 import { bal, fun, int, msg, set, str, tup, val, VARIABLES, type Variable } from './itf-values.ts';
 import type { Writer } from './writer.ts';
 
-/** States hold all votes so far, so that a trace grows with the square of its length: it ends after so many, or so many characters. */
+/** Each state contains all votes so far, so the size grows quadratically. The trace ends at either limit. */
 const MAX_STATES = 2_000;
 const MAX_CHARACTERS = 8_000_000;
 
-/** What a disk holds of the protocol. */
+/** The protocol state stored on one disk. */
 interface OnDisk {
-  /** The highest record that was looked at. */
+  /** The highest LSN read so far. */
   lsn: number;
   promised: Ballot;
   readonly votes: Set<string>;
 }
 
-/** One JSON object, a state a line. */
+/** Writes an ITF trace as one JSON object, with one state per line. */
 export class ItfTrace implements Writer<Executed> {
   private readonly header: RunHeader;
   private readonly ballots = new Set<string>();
@@ -63,7 +63,7 @@ export class ItfTrace implements Writer<Executed> {
     return this.full;
   }
 
-  // The state as a line, if it is another than the last.
+  // Returns the state as a line, or nothing if it is unchanged.
   private state(world: World, meta: object): readonly string[] {
     const next = this.variables(world);
     const { last } = this;
@@ -105,7 +105,7 @@ export class ItfTrace implements Writer<Executed> {
     if (h.kind === 'input' && h.input.kind === 'lose-disk' && !refused) this.disks.delete(h.input.node);
   }
 
-  // What has come onto the disk since it was last looked at. What a checkpoint lets be cut stays.
+  // Reads the records synced since the last call. Votes remain even after a checkpoint truncates them.
   private readDisk({ id, disk }: SimNode): void {
     const known = this.disks.get(id) ?? { lsn: 0, promised: NO_BALLOT, votes: new Set() };
     this.disks.set(id, known);

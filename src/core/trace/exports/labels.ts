@@ -1,11 +1,10 @@
-// A message in a few characters, for pictures of other tools: its type and what tells it from others of its type.
 import { printEntry } from '../../../protocols/common/entry.ts';
 import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { AnyMessage } from '../../sim/events.ts';
 import { specOf } from '../../sim/messages/table.ts';
 
-/** `Accept 3.n2 slot 14 x=4`. */
+/** Returns a short message label for exported diagrams: `Accept 3.n2 slot 14 x=4`. */
 export function labelOf(m: AnyMessage): string {
   if ('term' in m) return `${specOf(m).label(m)} (term ${m.term})`;
   const parts: string[] = [m.type];
@@ -21,10 +20,10 @@ export function labelOf(m: AnyMessage): string {
   return parts.join(' ');
 }
 
-/** Votes that a label names; a node that was away long reports many. */
+/** Maximum votes listed in a label. A node that was offline for long reports many. */
 const MAX_VOTES = 3;
 
-/** `reports slot 1 (1.n1, x=4)`: what decides what the candidate proposes. */
+/** Lists the votes in a Promise, which determine what the candidate proposes: `reports slot 1 (1.n1, x=4)`. */
 function reported(votes: readonly ReportedVote[]): string {
   if (votes.length === 0) return 'reports no vote';
   const named = votes.slice(0, MAX_VOTES).map((v) => `slot ${v.slot} (${printBallot(v.ballot)}, ${printEntry(v.entry)})`);

@@ -1,5 +1,5 @@
-// A run as a Mermaid sequence diagram: messages as they arrive or are lost, crashes, elections and choices as notes. Heartbeats and what a node
-// sends to itself are left out, and so is what comes after the size that Mermaid reads.
+// Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
+// Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
 import { nameOf, type EventNumber } from '../../../base/units.ts';
 import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry } from '../../../protocols/common/entry.ts';
@@ -13,10 +13,10 @@ import type { Told } from './executed.ts';
 import { labelOf } from './labels.ts';
 import type { Writer } from './writer.ts';
 
-/** Mermaid reads 50,000 characters unless it is told otherwise. */
+/** Mermaid's default limit is 50,000 characters. */
 const MAX_CHARACTERS = 48_000;
 
-/** The diagram's lines, of the events from `from` on. */
+/** Writes a sequence diagram of the events starting at `from`. */
 export class MermaidSequence implements Writer {
   private readonly config: Config;
   private readonly from: EventNumber;
@@ -71,5 +71,5 @@ const arrow = ({ from, to, message }: AnyFlight, line: '->>' | '-x'): readonly s
 
 const note = (node: number, says: string): string => `Note over ${nameOf(node)}: ${text(says)}`;
 
-// Mermaid ends a line at `;`, and reads `#…;` as a character.
+// Escapes `;`, which ends a Mermaid line, and `#`, which starts a character entity.
 const text = (s: string): string => s.replaceAll(/[#;]/g, (c) => (c === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');

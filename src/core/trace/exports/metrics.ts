@@ -1,4 +1,4 @@
-// A run's metrics as CSV (RFC 4180): a row for each stretch of virtual time, counted from the events. Whole numbers; latencies in µs.
+// Exports run metrics as CSV (RFC 4180). All values are integers, and latencies are in microseconds.
 import type { Micros } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import type { CommonRecord, Reader } from '../../sim/reader.ts';
@@ -25,7 +25,7 @@ const COLUMNS = [
 
 type Row = Record<(typeof COLUMNS)[number] | 'latency', number>;
 
-/** Rows, each of so much virtual time; those without an event are there too. */
+/** Writes one CSV row per interval of virtual time, including intervals without events. */
 export class MetricsCsv implements Writer {
   private readonly every: Micros;
   private readonly read: Reader<AnyProtocol>;

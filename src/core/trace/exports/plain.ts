@@ -1,20 +1,20 @@
-// Values of the protocol as an outside program reads them (docs/reference/event-lines.md): ballots as `3.n2`, nodes and clients by their names, digests as the 14
-// digits that a trace file has. The form is the same wherever a value stands.
+// Converts protocol values to their external form (docs/reference/event-lines.md): ballots as `3.n2`, nodes and clients by name, and
+// digests as 14 digits, as in trace files.
 import { printDigest } from '../../../base/digest.ts';
 import { nameOf } from '../../../base/units.ts';
 import { printBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 
-/** Fields that hold a node or a client, or lists of them; 0 is nobody. */
+/** Fields that hold a node or client address, or a list of them. Address 0 becomes null. */
 const ADDRESSES: ReadonlySet<string> = new Set(['node', 'members', 'retired', 'leader']);
-/** Of inputs, more do. */
+/** Inputs have additional address fields. */
 const INPUT_ADDRESSES: ReadonlySet<string> = new Set([...ADDRESSES, 'from', 'to', 'groups']);
 
 const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Object.keys(o).length === 2;
 
-/** Any value of a message, a record or an entry. */
+/** Converts a message, disk record or entry to its external JSON form. */
 export const plain = (value: unknown): unknown => convert(value, '', ADDRESSES);
 
-/** The same for an input. */
+/** Converts an input to its external JSON form. */
 export const plainInput = (value: unknown): unknown => convert(value, '', INPUT_ADDRESSES);
 
 function convert(value: unknown, field: string, addresses: ReadonlySet<string>): unknown {

@@ -1,5 +1,5 @@
-// A run as a ShiViz log. A file that ShiViz opens begins with the expression that finds its events, then one that parts runs: none, here. Then come two
-// lines an event: a sentence, then host and vector clock. Hosts are nodes and clients; what the world does (a power failure, a link cut) belongs to no host and is left out.
+// Exports a run as a ShiViz log: the parsing regex, an empty run delimiter, then two lines per event (description, then host and vector
+// clock). Hosts are nodes and clients. Events without a host, such as power failures and link cuts, are omitted.
 import { nameOf, type Address } from '../../../base/units.ts';
 import type { AnyRecord } from '../../sim/events.ts';
 import type { Told } from './executed.ts';
@@ -7,13 +7,12 @@ import type { Writer } from './writer.ts';
 
 type Clock = ReadonlyMap<Address, number>;
 
-/** It is ShiViz' own as well, for a log that is pasted. */
+/** This is also ShiViz's default regex for pasted logs. */
 const EXPRESSION = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
-/** The log's lines. */
 export class ShivizLog implements Writer {
   private readonly clocks = new Map<Address, Clock>();
-  /** Messages under way: the clock that each carries. */
+  /** The vector clock carried by each in-flight message. */
   private readonly sent = new Map<number, Clock>();
 
   begin(): readonly string[] {
@@ -24,7 +23,7 @@ export class ShivizLog implements Writer {
     const { actor } = record;
     const told = actor !== 0 && isTold(record);
     const clock = told ? this.tick(record) : undefined;
-    // What is sent by what is not told carries the clock that its sender had.
+    // A message sent by an unlogged event carries its sender's previous clock.
     for (const f of record.sent) this.sent.set(f.id, this.sent.get(f.copyOf ?? f.id) ?? clock ?? this.clocks.get(f.from) ?? new Map());
     forget(this.sent, record);
     if (clock === undefined) return [];
@@ -46,14 +45,14 @@ export class ShivizLog implements Writer {
   }
 }
 
-// An event of somebody's that did something, or that a message came at.
+// True if the event is a delivery or an input, or had any effect. Message losses are not logged.
 const isTold = (r: AnyRecord): boolean =>
   r.happening.kind !== 'lose' &&
   (r.happening.kind === 'deliver' ||
     r.sent.length + r.notes.length + r.written.length + r.worldNotes.length > 0 ||
     r.happening.kind === 'input');
 
-// A message that has come to a paused or busy node comes again.
+// Drops a message's clock, unless a paused or busy node will receive the message again.
 function forget(sent: Map<number, Clock>, r: AnyRecord): void {
   if (r.happening.kind !== 'deliver' && r.happening.kind !== 'lose') return;
   if (!r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy')) sent.delete(r.happening.flight.id);

@@ -1,17 +1,16 @@
-// How an export is written: line by line, from one executed event after another. A writer keeps only what is under way, so that a run of any
-// length is written in bounded memory, and whoever drives it may stop between two events.
+// Streaming interface for exports. A writer holds only in-flight state, so memory is bounded and the caller can stop between events.
 import type { Executed, Told } from './executed.ts';
 
-/** The lines of one export, each without its end. One owner, for one run. `E`: what it needs to know of an event. */
+/** Produces the lines of one export, without line endings. Use one instance per run. `E` is the event data that it needs. */
 export interface Writer<E extends Told = Told> {
   readonly begin: () => Iterable<string>;
   readonly take: (event: E) => Iterable<string>;
   readonly end: () => Iterable<string>;
-  /** Whether nothing that is still to come would be written: the tool reads no more. */
+  /** True once the output has reached the target tool's size limit. */
   readonly isFull?: () => boolean;
 }
 
-/** All lines of a run. */
+/** Runs a writer over all events and yields its lines. */
 export function* written(writer: Writer<Executed>, run: Iterable<Executed>): Generator<string> {
   yield* writer.begin();
   for (const executed of run) {

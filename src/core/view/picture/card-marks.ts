@@ -1,5 +1,5 @@
-// A node's card in an exported picture: who it is and what it does, its ballot, a few slots of its log, its disk and what the disk holds back.
-// The same measures and words as on the stage (core/view/card.ts, core/view/tags.ts); what moves there stands here as it is at t.
+// Draws a node card in an exported image, with animations frozen at time `t`. Shares its dimensions and text with the stage
+// (view/node-card.ts, core/view/tags.ts).
 import type { Micros } from '../../../base/units.ts';
 import {
   CARD_MEASURES,
@@ -32,11 +32,11 @@ export interface Card {
   readonly cells: readonly CellFrame[];
   readonly box: Box;
   readonly unit: number;
-  /** The height of small text. */
+  /** Height of small text. */
   readonly small: number;
   readonly detail: CardDetail;
   readonly nodes: number;
-  /** What its disk holds back hangs so far below it, in units. */
+  /** Offset of held messages below the card, in units. */
   readonly drop: number;
   readonly t: Micros;
   readonly c: Colours;
@@ -47,7 +47,7 @@ export function cardMarks(card: Card): Mark {
   const m = CARD_MEASURES[detail];
   const inner = box.w - 2 * m.pad * unit;
   const inside: Mark[] = [...heading(card)];
-  // Who is down, and what it lost, is read from the last row; its log and its disk stand back.
+  // Dim the log and disk of a crashed node, but keep the status line readable from a distance.
   const held = node.status === 'crashed' ? { opacity: 0.55 } : {};
   if (m.cell > 0) inside.push(group(m.pad * unit, m.cells * unit, miniLog(card.cells, inner, m.cell * unit, c), held));
   inside.push(group(m.pad * unit, m.bar * unit, diskBar(node, inner, m.barHeight * unit, t, c), held));
@@ -58,7 +58,7 @@ export function cardMarks(card: Card): Mark {
   return group(box.x - box.w / 2, box.y - box.h / 2, marks, { says: nodeSentence(node) });
 }
 
-/** What hangs on the card, above what flies: its tags, and what its disk holds back. */
+/** Draws a card's tags and held messages, which are layered above in-flight messages. */
 export function hangingMarks(card: Card): Mark {
   const { node, box } = card;
   return group(box.x - box.w / 2, box.y - box.h / 2, node.disk.heldCount > 0 ? [...tagMarks(card), held(card)] : tagMarks(card));
@@ -130,7 +130,7 @@ function diskBar(n: NodeFrame, width: number, h: number, t: Micros, c: Colours):
   return marks;
 }
 
-/** Lines that lean to the right, from `x` on, within `width` and `h`. */
+/** Returns a path of diagonal hatch lines that starts at `x` and fills `width` by `h`. */
 function hatch(x: number, width: number, h: number): string {
   const step = h * 0.85;
   const lines: string[] = [];
@@ -157,7 +157,7 @@ function status({ node, unit, detail, nodes, c }: Card, width: number): Mark[] {
   return marks;
 }
 
-/** From here on a time-out is about to fire. */
+/** Elapsed fraction beyond which the timeout bar is emphasized. */
 const NEARLY = 0.72;
 
 function timeout({ node, box, unit, t, c }: Card): Mark[] {
@@ -176,7 +176,7 @@ function pausedBar({ box, unit, detail, c }: Card): Mark[] {
   ];
 }
 
-/** In units: from the left edge of the card, and above its upper edge. */
+/** Offset of the tags from the card's left and top edges, in units. */
 const TAGS_LEFT = 0.6;
 const TAGS_ABOVE = 1;
 
@@ -212,7 +212,7 @@ function oneTag(tag: Tag, node: NodeFrame, u: number, t: Micros, c: Colours): Ma
   return marks;
 }
 
-/** Bold text is so much wider. */
+/** Width of bold text relative to regular text. */
 const BOLDER = 1.08;
 
 function held({ node, box, unit, detail, drop, c }: Card): Mark {

@@ -1,15 +1,15 @@
-// Cells of the log in an exported picture: small and without words on a card, larger and with their entries in the log grid. How sure a slot is
-// is said by its edge and ground, whose ballot by its colour: as on the page.
+// Draws log cells in an exported image: small cells on node cards and labeled cells in the log grid. As on the page, the border and fill
+// show the slot's state and the color shows the ballot's owner.
 import type { CellFrame, CellState } from '../frame.ts';
 import { isConfiguration, shortEntry } from '../log-words.ts';
 import { mix, nodeColour, type Colours } from './colours.ts';
 import { group, line, rect, text, textWidth, type Look, type Mark } from './marks.ts';
 
 const GAP_SHARE = 0.14;
-/** Of the height of what lies under a checkpoint: where its folds are drawn. */
+/** Positions of the fold lines in a checkpointed range, as fractions of its height. */
 const FOLDS = [0.36, 0.64] as const;
 
-/** The slots around the commit index. */
+/** Draws a card's strip of slots around the commit index. */
 export function miniLog(cells: readonly CellFrame[], width: number, h: number, c: Colours): Mark[] {
   const pitch = width / Math.max(1, cells.length);
   const w = pitch * (1 - GAP_SHARE);
@@ -31,7 +31,7 @@ export function miniLog(cells: readonly CellFrame[], width: number, h: number, c
   return marks;
 }
 
-/** How many of the first cells are folded. */
+/** Counts the leading cells that are covered by a checkpoint. */
 export function foldedCells(cells: readonly CellFrame[]): number {
   const first = cells.findIndex((cell) => cell.state !== 'folded');
   return first < 0 ? cells.length : first;
@@ -46,7 +46,7 @@ export function foldedMarks(x: number, y: number, w: number, h: number, r: numbe
 
 const markColour = (cell: CellFrame, c: Colours): string => (cell.ballot === null ? c.ink3 : nodeColour(c, cell.ballot.node));
 
-/** `tint`: how much of its colour a chosen cell has. */
+/** `tint` is the fraction of the ballot color in a chosen cell's fill. */
 export function cellLook(state: CellState, mark: string, c: Colours, tint: number): Look {
   switch (state) {
     case 'empty':
@@ -66,7 +66,7 @@ export function cellLook(state: CellState, mark: string, c: Colours, tint: numbe
   }
 }
 
-/** A cell of the log grid. `faded`: of a node that is down. `names`: its ballot, below its entry. */
+/** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
 export function gridCell(
   cell: CellFrame,
   x: number,
@@ -103,6 +103,6 @@ const fadedLook = (look: Look, mark: string, c: Colours): Look => ({
   stroke: mix(mark, 0.38, c.surface),
 });
 
-/** A sign of the legend. */
+/** Draws the legend swatch for a cell state. */
 export const signOf = (state: CellState, size: number, c: Colours): Mark =>
   group(0, 0, [rect(0, 0, size, size, size * 0.22, cellLook(state, c.ink2, c, 0.22))]);

@@ -1,5 +1,4 @@
-// The clients at the edge of an exported picture: each with its command and what has become of it. Those without a place are counted in the
-// last one.
+// Draws clients in an exported image, each with its command and status. The last box summarizes the clients that do not fit.
 import type { Micros } from '../../../base/units.ts';
 import type { Box } from '../layout.ts';
 import type { ClientGroup } from '../places.ts';

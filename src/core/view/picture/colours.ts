@@ -1,5 +1,5 @@
-// The colours of an exported picture: those of the page's tokens, resolved, for files that know no tokens. A test holds them against
-// ui/tokens.css. Mixtures are made by whole numbers, so that a picture is the same wherever it is made.
+// Resolved theme colors for exported images, which cannot use CSS variables. A test compares them with ui/tokens.css. Mixed colors are
+// rounded to integers so that output is identical on all platforms.
 import type { NodeId } from '../../../base/units.ts';
 import type { BallotFrame } from '../frame.ts';
 
@@ -63,14 +63,14 @@ export const COLOURS: Readonly<Record<Theme, Colours>> = {
   },
 };
 
-/** The colour of a node; a tenth would share the first one's. */
+/** Returns a node's color. A tenth node would reuse the first color. */
 export const nodeColour = (c: Colours, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;
 
-/** A ballot has its owner's colour; what has no ballot is ink. */
+/** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
 export const ownerColour = (c: Colours, ballot: Pick<BallotFrame, 'node'> | null): string =>
   ballot === null ? c.ink2 : nodeColour(c, ballot.node);
 
-/** `share` (0 to 1) of the first colour, the rest of the second. */
+/** Blends two hex colors. `share` (0 to 1) is the weight of the first. */
 export function mix(first: string, share: number, second: string): string {
   const channel = (hex: string, i: number): number => parseInt(hex.slice(1 + 2 * i, 3 + 2 * i), 16);
   const mixed = [0, 1, 2].map((i) => Math.round(channel(first, i) * share + channel(second, i) * (1 - share)));

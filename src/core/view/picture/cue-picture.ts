@@ -1,5 +1,4 @@
-// A cue of a lecture as a slide: the cluster, one sentence, the question, and its answer where that is revealed. As on the projector: large letters,
-// and nothing else. A pure function of (frame, what is asked, size).
+// Draws a lecture cue as a slide in large type: the cluster, one sentence, the question and, once revealed, the answer.
 import type { Micros } from '../../../base/units.ts';
 import type { BookmarkQuestion } from '../../history/about.ts';
 import type { Frame } from '../frame.ts';
@@ -20,11 +19,11 @@ export interface CueLook {
   readonly theme: Theme;
   readonly width: number;
   readonly height: number;
-  /** The moment between two events at which it is drawn; without it, that of the frame's event. */
+  /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
   readonly t?: Micros;
 }
 
-/** The least text, as a share of the width: 24 px on a screen of 1920. */
+/** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
 const TEXT = 1 / 80;
 const ASKED_SHARE = 0.36;
 
@@ -53,7 +52,7 @@ export function cuePicture(frame: Frame, shown: CueShown, { theme, width, height
 
 function sentenceMarks(sentence: string, width: number, height: number, size: number, c: Colours): Mark[] {
   const room = width - size * 2.4;
-  // The largest letters in which it fits.
+  // Use the largest font size at which the sentence fits.
   const [letters, lines] = [1.9, 1.5, 1.25]
     .map((scale, i) => [size * scale, wrap(sentence, size * scale, room, i + 2)] as const)
     .find(([, found], i) => i === 2 || !found.at(-1)?.endsWith('…'))!;
@@ -65,7 +64,7 @@ function sentenceMarks(sentence: string, width: number, height: number, size: nu
   ];
 }
 
-/** From the largest letters to the least, in the least text’s size. */
+/** Font sizes to try, largest first, as multiples of the smallest text size. */
 const LETTERS = [1.7, 1.45, 1.25, 1.1, 1];
 
 function questionMarks(question: BookmarkQuestion, revealed: boolean, width: number, height: number, size: number, c: Colours): Mark[] {

@@ -1,5 +1,4 @@
-// A stretch of the run as a picture: the space–time diagram as it is drawn on the page, with its title, its time and what its signs mean.
-// A pure function of (frame, stretch, options).
+// Draws the space-time diagram for a time range as an exportable image, with a title, time and legend.
 import { formatTime, type Micros } from '../../../base/units.ts';
 import { termsOf } from '../../sim/terms.ts';
 import type { Frame } from '../frame.ts';
@@ -20,17 +19,17 @@ export interface DiagramOptions {
   /** The run's name. */
   readonly title: string;
   readonly theme: Theme;
-  /** What is in view. */
+  /** The visible time range. */
   readonly from: Micros;
   readonly to: Micros;
-  /** The moment shown. */
+  /** The current virtual time. */
   readonly t: Micros;
   readonly heartbeats: boolean;
-  /** Whether each client has a lane. */
+  /** Whether each client has its own lane. */
   readonly unfolded: boolean;
 }
 
-/** Small text, in px of a picture that is as wide as a slide. */
+/** Size of small text in pixels, for a slide-width image. */
 const SIZE = 13.5;
 const NOBODY = { event: null, flight: null, slot: null, node: null, command: '' };
 

@@ -1,5 +1,5 @@
-// A moment as a picture for slides and print: title, time, the stage, the log grid beside it if wished, the event's sentence and a legend.
-// A pure function of (frame, options): the same in a browser, in a worker and on the command line.
+// Draws a frame as an image for slides and print: title, time, stage, optional log grid, event description and legend. Pure, so the output
+// is the same in the page, a worker and the CLI.
 import { plural } from '../../../base/words.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
 import { termsOf } from '../../sim/terms.ts';
@@ -16,24 +16,24 @@ export interface PictureOptions {
   /** The run's name. */
   readonly title: string;
   readonly theme: Theme;
-  /** The log grid beside the stage. */
+  /** Whether to draw the log grid next to the stage. */
   readonly log: boolean;
   readonly width?: number;
   readonly height?: number;
-  /** The moment between two events at which it is drawn; without it, that of the frame's event. */
+  /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
   readonly t?: Micros;
-  /** The log shows the first slots of the frame, not the last ones. */
+  /** Show the frame's first slots instead of its last slots. */
   readonly logFromStart?: boolean;
-  /** Over the foot: how much of the film is over, 0 to 1. */
+  /** Video progress from 0 to 1, drawn as a bar along the bottom edge. */
   readonly progress?: number;
 }
 
-/** The least picture in which everything can be told. */
+/** Smallest image size that fits all content. */
 export const LEAST = { width: 800, height: 450 } as const;
-/** A slide of today. */
+/** Default image size: a 16:9 slide. */
 export const SLIDE = { width: 1280, height: 720 } as const;
 
-/** Small text, as a share of the picture's height; never below a size that a projector shows. */
+/** Size of small text as a fraction of the image height. A lower bound keeps it legible on a projector. */
 const TEXT = 0.0188;
 
 export function pictureOf(frame: Frame, options: PictureOptions): SvgFile {
@@ -58,12 +58,12 @@ export function pictureOf(frame: Frame, options: PictureOptions): SvgFile {
   return { width, height, title, says: [frame.sentence, ...stageText({ ...frame, at: t })].join(' '), marks };
 }
 
-/** The picture as the text of an SVG file. */
+/** Returns the image as SVG source. */
 export const drawPicture = (frame: Frame, options: PictureOptions): string => toSvg(pictureOf(frame, options));
 
 const within = (frame: Frame, t: Micros): Micros => Math.max(frame.at, Math.min(t, frame.nextAt ?? t));
 
-/** Title, who leads, and the moment. */
+/** Draws the title, the current leader and the time. */
 export function headMarks(frame: Frame, title: string, t: Micros, width: number, size: number, c: Colours): Mark[] {
   const time = formatTime(t);
   const unitWidth = textWidth(' ms', size);
@@ -98,7 +98,7 @@ function body(frame: Frame, options: PictureOptions, area: Area, size: number, t
   return [stage(left), group(area.x + left + size, area.y, [frameOf(right, panel.height), ...panel.marks])];
 }
 
-/** As high as its rows. */
+/** Draws the log panel, sized to fit its rows. */
 function logPanel(
   frame: Frame,
   options: PictureOptions,
@@ -131,7 +131,7 @@ function logPanel(
 
 const CAPTION_LINES = 2;
 
-/** The event's sentence over the legend. Its room is always the same, so that nothing moves from one picture to the next. */
+/** Draws the event description above the legend. The height is fixed so that the layout is stable across frames. */
 function footMarks(
   frame: Frame,
   options: PictureOptions,

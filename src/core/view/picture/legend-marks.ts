@@ -1,5 +1,4 @@
-// The legend of an exported picture: what the shapes of messages and the cells of the log mean, in one line each. Draws only what can be seen in
-// pictures of its kind.
+// Draws the legends of exported images. Each legend lists only the symbols that its kind of image can contain.
 import type { Terms } from '../../sim/terms.ts';
 import { SHAPE_NAMES, SHAPES, shapeOutline } from '../palette.ts';
 import { signOf } from './cell-marks.ts';
@@ -8,7 +7,7 @@ import { group, line, path, rect, text, textWidth, type Look, type Mark } from '
 
 interface Entry {
   readonly sign: readonly Mark[];
-  /** How much room the sign takes. */
+  /** Width of the symbol. */
   readonly width: number;
   readonly words: string;
 }
@@ -16,7 +15,7 @@ interface Entry {
 const SIGN_GAP = 0.45;
 const ENTRY_GAP = 1.15;
 
-/** Entries beside one another, in as many lines as they need. Returns how high they are. */
+/** Lays out entries left to right with line wrapping. Returns the shapes and their total height. */
 function flow(entries: readonly Entry[], size: number, width: number, c: Colours): { readonly marks: Mark[]; readonly height: number } {
   const marks: Mark[] = [];
   let [x, y] = [0, 0];
@@ -70,7 +69,7 @@ export function cellLegend(
   );
 }
 
-/** What the signs of the space–time diagram mean, in the words of the page. */
+/** Draws the legend of the space-time diagram, with the same labels as the page. */
 export function diagramLegend(size: number, width: number, c: Colours, t: Terms): { readonly marks: Mark[]; readonly height: number } {
   const w = size * 1.5;
   const band = (h: number, look: Look): readonly Mark[] => [rect(0, -h / 2, w, h, 0, look)];

@@ -1,5 +1,5 @@
-// The log grid in an exported picture: slots by nodes, in fact and as each node knows it, with the commit index, the window and where other
-// members begin to govern. As many slots as have room, from the end of what the frame carries, or from its beginning.
+// Draws the log grid in an exported image: the ground truth, each node's row, the commit index, the window and configuration changes. Shows
+// as many slots as fit.
 import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
 import { governFrom, roleWord, slotsOfLikeBallots } from '../log-words.ts';
 import { foldedCells, foldedMarks, gridCell } from './cell-marks.ts';
@@ -23,14 +23,16 @@ interface Grid {
   readonly count: number;
 }
 
-/** In heights of text: a column that an entry fits into, rows, and the line of numbers. */
+/** Column width, row height range and slot number header height, in text heights. */
 const COLUMN = 3;
 const ROW = { least: 1.3, most: 3.3 } as const;
 const NUMBERS = 1.9;
-/** Empty slots that stay in sight beyond the last one that anyone has heard of. */
+/** Number of empty slots shown after the last known slot. */
 const SLOTS_BEYOND = 2;
 
-/** `fromStart`: where there is room for fewer slots than the frame has, the first ones stay; otherwise those around the last that anyone knows. */
+/**
+ * Draws the log grid. If not all slots fit, shows the first slots when `fromStart` is set, and otherwise those around the last known slot.
+ */
 export function logMarks(frame: Frame, size: LogSize, fromStart: boolean, c: Colours): { readonly marks: Mark[]; readonly height: number } {
   const { log, nodes } = frame;
   const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), textWidth('In fact', size.text)) + size.text * 0.8;
@@ -57,13 +59,13 @@ export function logMarks(frame: Frame, size: LogSize, fromStart: boolean, c: Col
 
 const labelWidth = (n: NodeFrame, size: number): number => textWidth(`n${n.id} ${roleWord(n, false)}`, size) + size * 0.3;
 
-/** Where the column of a slot begins. */
+/** Returns the left edge of a slot's column. */
 const xOf = ({ frame, label, column, offset }: Grid, slot: number): number => label + (slot - frame.log.first - offset) * column;
 
 const isShown = ({ frame, offset, count }: Grid, slot: number): boolean =>
   slot >= frame.log.first + offset && slot <= frame.log.first + offset + count;
 
-/** Behind the cells: the window. */
+/** Draws the window's background, behind the cells. */
 function bands(grid: Grid, height: number): Mark[] {
   const { frame, c, offset, count } = grid;
   const { commitIndex, windowEnd, first } = frame.log;
@@ -121,7 +123,7 @@ function rowLabel(node: NodeFrame | null, right: number, y: number, size: number
   return marks;
 }
 
-/** Before the cells: the end of what is committed, and where other members begin to govern. */
+/** Draws the commit boundary and configuration boundaries over the cells. */
 function edges(grid: Grid, height: number): Mark[] {
   const { frame, c, text: size, offset, count } = grid;
   const { commitIndex, first } = frame.log;

@@ -1,10 +1,9 @@
-// The pen that writes marks: what is drawn on the page's canvas goes into a picture file as it is.
 import type { FillLook, LineLook, Pen, TextLook } from '../pen.ts';
 import { group, path, rect, short, text, type Look, type Mark } from './marks.ts';
 
 const lookOf = ({ alpha, ...look }: FillLook): Look => ({ ...look, ...(alpha === undefined || alpha === 1 ? {} : { opacity: alpha }) });
 
-/** One owner. */
+/** A pen that records shapes, so that canvas drawing code can also produce image files. Mutable; do not share. */
 export class MarksPen implements Pen {
   #marks: Mark[] = [];
 

@@ -1,5 +1,5 @@
-// What an exported picture is made of: paths, texts and groups, as plain data. Two printers draw them alike: to-svg.ts as a vector file, the
-// film's painter on a canvas. Colours are resolved, coordinates absolute within their group; nothing here knows of a run.
+// Scene graph for exported images: paths, text and groups as plain data. to-svg.ts writes it as SVG and the video renderer draws it on a
+// canvas. Colors are resolved, and coordinates are relative to the enclosing group.
 
 export interface PathMark {
   readonly kind: 'path';
@@ -9,14 +9,14 @@ export interface PathMark {
   readonly width?: number;
   readonly dash?: readonly number[];
   readonly opacity?: number;
-  /** Ends and corners of the stroke are round. */
+  /** Use round line caps and joins. */
   readonly round?: boolean;
 }
 
 export interface TextMark {
   readonly kind: 'text';
   readonly x: number;
-  /** Of the baseline. */
+  /** Baseline position. */
   readonly y: number;
   readonly text: string;
   readonly size: number;
@@ -24,7 +24,7 @@ export interface TextMark {
   readonly weight?: 400 | 500 | 600 | 700;
   readonly anchor?: 'start' | 'middle' | 'end';
   readonly mono?: boolean;
-  /** The ground's colour, drawn around the letters so that lines behind do not touch them. */
+  /** Color of an outline around the glyphs, usually the background color, which separates the text from lines behind it. */
   readonly halo?: string;
 }
 
@@ -32,19 +32,19 @@ export interface GroupMark {
   readonly kind: 'group';
   readonly x: number;
   readonly y: number;
-  /** Of all within it, widths of strokes as well. */
+  /** Scale factor for the group's contents, including stroke widths. */
   readonly scale?: number;
-  /** Only within this rectangle is anything of it seen. */
+  /** Clipping rectangle. */
   readonly clip?: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
   readonly opacity?: number;
-  /** What it is, in a sentence: for those who do not see it, and for the pointer. */
+  /** Description used as alt text and as the tooltip. */
   readonly says?: string;
   readonly marks: readonly Mark[];
 }
 
 export type Mark = PathMark | TextMark | GroupMark;
 
-/** How a stroke, a fill or both are drawn. */
+/** Fill and stroke attributes of a path. */
 export type Look = Omit<PathMark, 'kind' | 'd'>;
 
 export const path = (d: string, look: Look): PathMark => ({ kind: 'path', d, ...look });
@@ -73,7 +73,7 @@ export const text = (x: number, y: number, words: string, size: number, fill: st
 export const line = (x0: number, y0: number, x1: number, y1: number, look: Look): PathMark =>
   path(`M${short(x0)} ${short(y0)}L${short(x1)} ${short(y1)}`, look);
 
-/** A rectangle with round corners. */
+/** Creates a rectangle with corner radius `r`. */
 export function rect(x: number, y: number, w: number, h: number, r: number, look: Look): PathMark {
   return path(rectPath(x, y, w, h, r), look);
 }
@@ -87,10 +87,10 @@ export function rectPath(x: number, y: number, w: number, h: number, r: number):
   return `M${l} ${top}H${r1}${arc(`${right} ${t}`)}V${b}${arc(`${r1} ${foot}`)}H${l}${arc(`${left} ${b}`)}V${t}${arc(`${l} ${top}`)}Z`;
 }
 
-/** A number as it is written in a file: two places, no more. */
+/** Rounds a coordinate to two decimal places for output. */
 export const short = (n: number): number => Math.round(n * 100) / 100;
 
-/** Widths of characters, in the size of their text: what no picture file can measure before it is drawn. On the safe side. */
+/** Character classes for a conservative estimate of text width. Text cannot be measured before the image is rendered. */
 const NARROW = /[iljtfrI.,:;'’|!()[\]/ ]/;
 const WIDE = /[mwMWQOGD@—…]/;
 
@@ -100,7 +100,7 @@ export function textWidth(words: string, size: number): number {
   return width * size;
 }
 
-/** Words in lines of at most `width`; what goes beyond `lines` is cut with an ellipsis. */
+/** Wraps text to `width`. Text that does not fit in `lines` lines is truncated with an ellipsis. */
 export function wrap(words: string, size: number, width: number, lines: number): string[] {
   const done: string[] = [];
   let now = '';
@@ -117,7 +117,7 @@ export function wrap(words: string, size: number, width: number, lines: number):
   return [...done.slice(0, lines - 1), cut(done.slice(lines - 1).join(' '), size, width)];
 }
 
-/** The text, or as much of it as fits, with an ellipsis. */
+/** Truncates text with an ellipsis so that it fits `width`. */
 export function cut(words: string, size: number, width: number): string {
   if (textWidth(words, size) <= width) return words;
   let end = words.length - 1;

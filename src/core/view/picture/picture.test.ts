@@ -1,4 +1,4 @@
-// Pictures of real moments: files that stand by themselves, in the page's colours, with everything inside them that is on the stage.
+// Tests that exported images of real runs are self-contained, use the page's colors and include everything on the stage.
 import { plural } from '../../../base/words.ts';
 import { describe, expect, it } from 'vitest';
 import { formatTime } from '../../../base/units.ts';
@@ -22,7 +22,7 @@ function frameOf(world: string, more = 40): Frame {
   return projectFrame(moment.world, { firstSlot: null, slots: 16 }, moment.checks, SENTENCE);
 }
 
-/** Elements closed in the order in which they were opened; the names of all. */
+/** Asserts that the elements are properly nested and returns their names. */
 function elementsOf(svg: string): string[] {
   const open: string[] = [];
   const names: string[] = [];
@@ -38,16 +38,16 @@ function elementsOf(svg: string): string[] {
 const textsOf = (marks: readonly Mark[]): string[] =>
   marks.flatMap((m) => (m.kind === 'text' ? [m.text] : m.kind === 'group' ? textsOf(m.marks) : []));
 
-describe('colours', () => {
-  it('mix by whole numbers', () => {
+describe('colors', () => {
+  it('rounds mixed channels to integers', () => {
     expect(mix('#000000', 0.5, '#ffffff')).toBe('#808080');
     expect(mix('#123456', 1, '#ffffff')).toBe('#123456');
     expect(mix('#123456', 0, '#abcdef')).toBe('#abcdef');
   });
 });
 
-describe('a picture', () => {
-  it('of every ready world is a whole SVG file that asks for nothing from outside', { tags: ['slow'] }, () => {
+describe('frame image', () => {
+  it('is a well-formed SVG file without external references for every built-in scenario', { tags: ['slow'] }, () => {
     for (const { id } of WORLDS) {
       const svg = drawPicture(frameOf(id), { ...LOOK, theme: 'dark' });
       const names = new Set(elementsOf(svg));
@@ -57,7 +57,7 @@ describe('a picture', () => {
     }
   });
 
-  it('says what the stage says: title, time, event, nodes, ballots, messages, the sentence, the legend', () => {
+  it('includes the title, time, event count, nodes, ballots, messages, description and legend', () => {
     const frame = frameOf('leader-dies', 60);
     const { marks, title, says } = pictureOf(frame, { ...LOOK, t: frame.at });
     const texts = textsOf(marks);
@@ -72,7 +72,7 @@ describe('a picture', () => {
     expect(says).toContain(SENTENCE);
   });
 
-  it('is a function of the frame and the time: messages move, and nothing else is drawn anew', () => {
+  it('depends only on the frame and the time', () => {
     const frame = { ...frameOf('calm', 7), nextAt: null };
     const at = (t: number): string => drawPicture(frame, { ...LOOK, t });
     expect(at(frame.at)).toBe(at(frame.at));
@@ -81,22 +81,22 @@ describe('a picture', () => {
     expect(at(frame.at - 5000)).toBe(at(frame.at));
   });
 
-  it('shows no markup of a person’s as markup', () => {
+  it('escapes markup in user text', () => {
     const svg = drawPicture({ ...frameOf('calm'), sentence: '<script>alert("&")</script>\u0000' }, { ...LOOK, title: '"><img src=x>' });
     expect(new Set(elementsOf(svg)).has('script')).toBe(false);
     expect(svg).toContain('&lt;script&gt;alert(&quot;&amp;&quot;)&lt;/script&gt;');
     expect(svg).not.toContain('\u0000');
   });
 
-  it('counts messages on lines where there are too many to be told apart', () => {
+  it('draws flows instead of labeled messages when too many are in flight', () => {
     const frame = { ...frameOf('leader-dies'), flightCount: 80 };
     const texts = textsOf(pictureOf(frame, { ...LOOK, log: false }).marks);
     expect(frame.flights.some((f) => f.slot > 0 && texts.includes(f.label))).toBe(false);
   });
 });
 
-describe('words in a picture', () => {
-  it('are broken into lines that fit, and cut where there is no room', () => {
+describe('image text', () => {
+  it('wraps to the width and truncates after the last line', () => {
     const lines = wrap(SENTENCE.repeat(6), 16, 300, 3);
     expect(lines.length).toBe(3);
     for (const l of lines) expect(textWidth(l, 16)).toBeLessThanOrEqual(300);

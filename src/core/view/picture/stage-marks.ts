@@ -1,5 +1,5 @@
-// The stage in an exported picture: links, messages under way, cards, clients, for any size. The same layout, ways and labels as on the page;
-// what moves stands where it is at t. Nothing that is selected or pointed at is drawn.
+// Draws the stage in an exported image: links, in-flight messages, cards and clients at time `t`. Uses the same layout, paths and labels as
+// the page. Selection and hover states are not drawn.
 import type { Address, Micros } from '../../../base/units.ts';
 import type { FlightFrame, Frame } from '../frame.ts';
 import {
@@ -81,7 +81,7 @@ function cutBar(from: Box, to: Box, unit: number, oneWay: boolean, c: Colours): 
   const [ux, uy] = [dx / length, dy / length];
   const { x, y } = barPlace(from, to, oneWay);
   const h = unit * 0.85;
-  // Along the way, and across it to the left.
+  // Converts offsets along and across the link to image coordinates.
   const place = (along: number, across: number): string =>
     `${(x + ux * along - uy * across).toFixed(1)} ${(y + uy * along + ux * across).toFixed(1)}`;
   const marks: Mark[] = [path(`M${place(0, -h)}L${place(0, h)}`, { stroke: c.bad, width: 3, round: true })];
@@ -92,7 +92,7 @@ function cutBar(from: Box, to: Box, unit: number, oneWay: boolean, c: Colours): 
   return marks;
 }
 
-/** A thin line from each client that waits to the node that it asked, on the way that its request took. */
+/** Draws a thin line from each waiting client to the node it contacted, along the request's path. */
 const asking = ({ groups, layout, places, c }: Stage): Mark[] =>
   groups.flatMap((g) => {
     const from = boxOf(layout, places, g.client);
@@ -125,9 +125,7 @@ function clients({ groups, layout, t, c }: Stage): Mark[] {
   return layout.hiddenClients > 0 ? [...marks, restMarks(groups.slice(shown), layout.clients[shown]!, unit, c)] : marks;
 }
 
-// Messages -------------------------------------------------------------------------------------------------------------
-
-/** Ways lie under the cards, signs and labels above. */
+/** Returns message paths, which are drawn below the cards, and message shapes and labels, which are drawn above them. */
 function flights({ frame, layout, places, t, c }: Stage): { readonly ways: Mark[]; readonly signs: Mark[] } {
   const unit = textUnit(layout);
   const ground = groundOf(layout);
@@ -196,7 +194,7 @@ function flowLines({ frame, layout, places, c }: Stage): Mark[] {
   });
 }
 
-/** On a link too short for it, the count would cover a card: there the line's width has to do. */
+/** Draws each flow's message count. Omits a count that would cover a card; the line width still indicates it. */
 function flowCounts({ frame, layout, places, c }: Stage): Mark[] {
   const unit = textUnit(layout);
   const covers = (x: number, y: number): boolean =>

@@ -1,8 +1,8 @@
-// Marks as the text of an SVG file that stands by itself: no style sheets, no variables, no references to anything outside, text as text.
-// What is older than SVG 2 is kept to, so that drawing programs and slides read it as browsers do.
+// Serializes shapes to a standalone SVG file with no style sheets, variables or external references. Text stays text. Avoids SVG 2 features
+// so that drawing and presentation programs render the file as browsers do.
 import { short, type GroupMark, type Mark, type PathMark, type TextMark } from './marks.ts';
 
-/** Lines are broken for Inter. `system-ui` is left out: on Linux it can be a much wider font, whose lines run out of the picture. */
+/** Line wrapping assumes Inter. `system-ui` is omitted because on Linux it can be a much wider font that overflows the image. */
 export const FONT = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
 export const MONO = "'JetBrains Mono Variable', 'JetBrains Mono', Consolas, Menlo, 'DejaVu Sans Mono', monospace";
 
@@ -10,7 +10,7 @@ export interface SvgFile {
   readonly width: number;
   readonly height: number;
   readonly title: string;
-  /** The picture in sentences, for those who do not see it. */
+  /** Alt text for the image. */
   readonly says: string;
   readonly marks: readonly Mark[];
 }
@@ -38,7 +38,7 @@ function printGroup({ x, y, scale = 1, clip, opacity, says, marks }: GroupMark):
   return `<g${place}${opacity === undefined ? '' : ` opacity="${short(opacity)}"`}>\n${title}${clipped(marks.map(print).join('\n'), clip)}\n</g>`;
 }
 
-// A picture within the picture shows nothing beyond its edges, and needs no name as a clipping path does.
+// Clips with a nested `<svg>`, which unlike `<clipPath>` needs no ID.
 function clipped(inner: string, clip: GroupMark['clip']): string {
   if (clip === undefined) return inner;
   const [x, y, w, h] = [clip.x, clip.y, clip.w, clip.h].map(short);
@@ -54,7 +54,7 @@ function printPath(p: PathMark): string {
   return `<path d="${p.d}" fill="${p.fill ?? 'none'}"${stroke}${opacity}/>`;
 }
 
-// The halo is a text of its own below: what reads no `paint-order` would draw it over the letters.
+// The halo is a separate text element underneath, because renderers without `paint-order` would draw it over the glyphs.
 function printText(t: TextMark): string {
   const looks = [
     `x="${short(t.x)}" y="${short(t.y)}" font-size="${short(t.size)}"`,
@@ -70,11 +70,10 @@ function printText(t: TextMark): string {
   return `${halo}${open} fill="${t.fill}">${escape(t.text)}</text>`;
 }
 
-/** Text as it may stand in an element or an attribute; characters that XML has not are left out. */
+/** Escapes text for an XML element or attribute and removes characters that XML forbids. */
 export const escape = (s: string): string =>
   [...s].filter(isXml).join('').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
 const isXml = (c: string): boolean => (c >= ' ' && c !== '\uFFFE' && c !== '\uFFFF' && !isHalf(c)) || c === '\n' || c === '\t';
 
-/** Half of a character of two. */
 const isHalf = (c: string): boolean => c.length === 1 && c >= '\uD800' && c <= '\uDFFF';

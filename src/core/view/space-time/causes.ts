@@ -1,20 +1,19 @@
-// Because of what: the causal past of one event within a stretch of the run, as far as the recorded causes lead back. For lighting it in the
-// diagram and for telling it in words.
+// Computes an event's causal past within a time range, to highlight it in the diagram and describe it in text.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import type { PastEvent, PastFlight, SpaceTime } from './model.ts';
 
 export interface Because {
   readonly events: ReadonlySet<EventNumber>;
   readonly flights: ReadonlySet<number>;
-  /** Stretches of a lane that lead from a cause to what came of it at the same place: a wait, a sync. */
+  /** Lane segments from a cause to its effect on the same actor, such as a wait or a sync. */
   readonly waits: readonly { readonly from: PastEvent; readonly to: PastEvent }[];
-  /** Causes that lie before the stretch. */
+  /** Causes that precede the time range. */
   readonly earlier: readonly EventNumber[];
 }
 
 export const NO_PAST: Because = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
 
-/** The event with everything that it follows from. */
+/** Returns the event and all its transitive causes. */
 export function becauseOf({ events, flights, first }: Pick<SpaceTime, 'events' | 'flights' | 'first'>, event: EventNumber): Because {
   const known = new Map(events.map((e) => [e.event, e]));
   const drawn = new Set(flights.map((f) => f.id));
@@ -41,28 +40,28 @@ export function becauseOf({ events, flights, first }: Pick<SpaceTime, 'events' |
   return { events: found, flights: ways, waits, earlier: [...earlier].sort((a, b) => a - b) };
 }
 
-/** A message with everything that it follows from; one that was sent before the stretch stands for itself. */
+/** Returns the message and all its transitive causes. A message sent before the time range has no known causes. */
 export function becauseOfFlight(s: Pick<SpaceTime, 'events' | 'flights' | 'first'>, flight: PastFlight): Because {
   const past = flight.sentBy === null ? NO_PAST : becauseOf(s, flight.sentBy);
   const end = flight.endedBy === null ? [] : [flight.endedBy];
   return { ...past, events: new Set([...past.events, ...end]), flights: new Set([...past.flights, flight.id]) };
 }
 
-// What is lit in the space–time diagram: the causal past of what is selected, the way of the command that is pointed at, a selected slot. What is
-// not lit steps back.
+// Highlighting in the space-time diagram: the selection's causal past, the hovered command's messages, or a selected slot. Everything else
+// is dimmed.
 
-/** What is selected or pointed at, in all views. */
+/** The selection and hover state shared by all views. */
 export interface Chosen {
   readonly event: EventNumber | null;
   readonly flight: number | null;
   readonly slot: Slot | null;
   readonly node: NodeId | null;
-  /** `c1#7`, or ''. */
+  /** The hovered command, such as `c1#7`, or ''. */
   readonly command: string;
 }
 
 export interface Lit {
-  /** Whether anything is: then all else steps back. */
+  /** True if anything is highlighted, in which case the rest is dimmed. */
   readonly any: boolean;
   readonly flights: ReadonlySet<number>;
   readonly events: ReadonlySet<EventNumber>;
@@ -83,7 +82,7 @@ export function litOf(s: SpaceTime, chosen: Chosen): Lit {
   return { any: true, ...NO_PAST, flights: new Set(flights.map((f) => f.id)), events: new Set(events.map((e) => e.event)) };
 }
 
-// What is pointed at in passing does not hide what is selected; a selection that is out of sight lights nothing.
+// A selected event or message takes priority over hover. Returns null if the selection is outside the time range.
 function pastOf(s: SpaceTime, { event, flight }: Chosen): Because | null {
   if (event !== null && event >= s.first && event < s.end) return becauseOf(s, event);
   const found = flight === null ? undefined : s.flights.find((f) => f.id === flight);

@@ -1,11 +1,11 @@
-// The disks of a stretch of the run: from the first record written to the sync that made it durable, or to the crash that took it, and how many
-// messages waited for that. Reads records and the world, never changes them.
+// Collects disk activity in a time range: each interval from a write until the sync that made it durable or the crash that lost it, and the
+// number of messages that waited for it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import type { AnyRecord } from '../../sim/events.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import type { PastSync } from './model.ts';
 
-/** Rows that wait for a sync, with the messages that wait for them. */
+/** A row awaiting a sync, and the number of messages held until then. */
 interface Waiting {
   readonly lsn: number;
   readonly at: Micros;
@@ -18,18 +18,18 @@ interface DiskState {
   sync: PastSync | null;
 }
 
-/** One owner. */
+/** Accumulates disk syncs from event records. Mutable; do not share. */
 export class DiskLog {
   private readonly disks = new Map<NodeId, DiskState>();
   private readonly done: PastSync[] = [];
 
-  /** `world`: before the first event. */
+  /** `world` is the state before the first event. */
   constructor(world: AnyWorld) {
     for (const n of world.nodes) this.disks.set(n.id, stateOf(world, n.id));
   }
 
   add({ number, at, actor, happening: h, written, held, worldNotes }: AnyRecord): void {
-    // Of a power failure the rows do not say whose they are: its syncs begin with themselves.
+    // A power failure record does not attribute its rows to nodes, so its syncs have no preceding write interval.
     const own = this.disks.get(actor);
     if (own !== undefined && (written.length > 0 || held > 0)) write(own, { written, held, at, by: number });
     if (h.kind === 'sync' && h.rows > 0) this.end(h.node, at, number, 'synced');
@@ -40,7 +40,7 @@ export class DiskLog {
     }
   }
 
-  /** `to`: where the stretch ends, and what is under way with it. */
+  /** Returns all intervals. Those still in progress are cut off at `to`, the end of the range. */
   finish(to: Micros): PastSync[] {
     const open: PastSync[] = [];
     for (const [node, { sync, waiting }] of this.disks) {
@@ -113,7 +113,7 @@ function write(
   else if (disk.sync !== null) disk.sync = { ...disk.sync, held: disk.sync.held + what.held };
 }
 
-// What was written before the stretch begins was written at an event that nobody has looked at: it seems to be written as the stretch begins.
+// Write times before the range are unknown, so unsynced rows are treated as written at its start.
 function stateOf(world: AnyWorld, id: NodeId): DiskState {
   const { disk } = world.node(id);
   const covers = disk.sync?.covers ?? disk.durable;

@@ -1,5 +1,5 @@
-// The events of a stretch of the run as its diagram needs them: who, what came of it, and because of what. A quorum is more than its last
-// answer: where a slot becomes chosen by a quorum, or a candidate leads by one, every answer that counted is a cause.
+// Collects the events of a time range for the diagram, with their actors, effects and causes. When a quorum chooses a slot or elects a
+// leader, every counted response is a cause, not only the last.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { Note } from '../../../protocols/paxos/algorithm/effects.ts';
@@ -14,16 +14,16 @@ import type { BallotFrame } from '../frame.ts';
 import type { Learned, PastEvent } from './model.ts';
 import { ballotFrame } from '../words.ts';
 
-/** Answers that are remembered, of quorums not complete: more are of long ago. */
+/** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_COUNTED = 2000;
 
-/** One owner. */
+/** Accumulates diagram events from event records. Mutable; do not share. */
 export class EventLog {
   private readonly all: PastEvent[] = [];
-  /** By node, ballot and slot: the events at which an answer was counted. */
+  /** Events at which a response was counted, keyed by node, ballot and slot. */
   private readonly counted = new Map<string, EventNumber[]>();
 
-  /** `moment`: just after the event. */
+  /** `moment` is the state just after the event. */
   add(record: AnyRecord, moment: Moment): void {
     const { number: event, at, actor, happening: h, notes } = readerOf(moment.world).common(record);
     const own = record.noteActors === null ? notes : [];

@@ -1,5 +1,5 @@
-// Makes the space–time diagram's stretch of a run, event by event, while it is executed again. Bounded: where there are more messages than can be
-// told apart, those nearest to the moment asked about stay, and the stretch says that it was cut.
+// Builds space-time diagram data while a time range is replayed. If there are too many messages to draw, keeps those nearest to the focus
+// time and marks the range as truncated.
 import type { ClientId, EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import type { Moment } from '../../history/moment.ts';
 import { commandName, printOperation, type Operation } from '../../../protocols/common/entry.ts';
@@ -13,10 +13,10 @@ import { DiskLog } from './collect-disks.ts';
 import { EventLog } from './collect-events.ts';
 import { MAX_PAST_FLIGHTS, type FlightEnd, type PastFlight, type PastOperation, type SpaceTime, type Stretch } from './model.ts';
 
-/** Of the messages that stay, the share that lies before the moment asked about. */
+/** Fraction of the retained messages that precede the focus time. */
 const SHARE_BEFORE = 0.6;
 
-/** One owner. */
+/** Accumulates the diagram data for one time range. Mutable; do not share. */
 export class SpaceTimeCollector {
   private readonly flights: FlightLog;
   private readonly disks: DiskLog;
@@ -27,7 +27,7 @@ export class SpaceTimeCollector {
   private readonly from: Micros;
   private readonly heartbeats: boolean;
 
-  /** `moment`: where the stretch begins. */
+  /** Takes the state at the start of the range. */
   constructor({ world, event }: Moment, heartbeats: boolean) {
     this.flights = new FlightLog(world, heartbeats);
     this.disks = new DiskLog(world);
@@ -38,7 +38,7 @@ export class SpaceTimeCollector {
     this.heartbeats = heartbeats;
   }
 
-  /** `moment`: just after the event. */
+  /** `moment` is the state just after the event. */
   add(record: AnyRecord, moment: Moment): void {
     this.flights.add(record, moment.world);
     this.disks.add(record);
@@ -47,7 +47,10 @@ export class SpaceTimeCollector {
     this.operations.add(record);
   }
 
-  /** `moment`: where the stretch ends; `to`: up to when nothing more happens. `about`: what is nearest to it stays. */
+  /**
+   * Takes the state after the last event. `to` is the end of the range. If the data must be truncated, messages nearest to `focusTime` are
+   * kept.
+   */
   finish({ world, event }: Moment, to: Micros, about: Micros, leftOut: SpaceTime['leftOut']): SpaceTime {
     const operations = this.operations.finish();
     const events = this.events.finish();
@@ -72,7 +75,7 @@ export class SpaceTimeCollector {
   }
 }
 
-/** The stretch with at most `most` messages: those around `about`. */
+/** Truncates the range to at most `maxFlights` messages around `focusTime`. */
 export function bounded(s: SpaceTime, about: Micros, most: number): SpaceTime {
   const { flights } = s;
   if (flights.length <= most) return s;
@@ -106,24 +109,21 @@ function within(s: SpaceTime, from: Micros, to: Micros, leftOut: SpaceTime['left
   };
 }
 
-/** What ends after the stretch is under way at its end. */
+/** Marks a message that ends after `to` as still in flight. */
 const endedWithin = (f: PastFlight, to: Micros): PastFlight =>
   f.end === 'under way' || f.endsAt <= to ? f : { ...f, end: 'under way', endedBy: null };
-
-// The messages of a stretch of the run, followed from event to event: sent, arrived, lost, dropped by hand, or still under way at its end.
-// Reads the world, never changes it.
 
 type Open = { -readonly [K in keyof PastFlight]: PastFlight[K] };
 
 const LOST: Readonly<Record<'loss' | 'cut' | 'down' | 'hand', FlightEnd>> = { loss: 'lost', cut: 'cut', down: 'down', hand: 'dropped' };
 
-/** One owner. */
+/** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
 export class FlightLog {
   private readonly all = new Map<number, Open>();
-  /** Whether all heartbeats are wanted, or only those of which something came. */
+  /** If false, only heartbeats that had an effect are kept. */
   private readonly heartbeats: boolean;
 
-  /** `world`: before the first event; what is under way there belongs to the stretch. */
+  /** `world` is the state before the first event. Messages already in flight are included. */
   constructor(world: AnyWorld, heartbeats: boolean) {
     this.heartbeats = heartbeats;
     for (const f of world.flights()) this.sent(f, world);
@@ -137,19 +137,19 @@ export class FlightLog {
     for (const f of sent) this.sent(f, world);
   }
 
-  /** In the order in which they were sent. `told`: events of which something came. */
+  /** Returns the messages in send order. `effectiveEvents` are the events that had a visible effect. */
   finish(told: ReadonlySet<EventNumber>): PastFlight[] {
     const wanted = (f: PastFlight): boolean => this.heartbeats || f.shape !== 'heartbeat' || (f.endedBy !== null && told.has(f.endedBy));
     return [...this.all.values()].filter(wanted);
   }
 
   private sent(f: AnyFlight, world: AnyWorld): void {
-    if (f.from === f.to) return; // released by its own disk: no network
+    if (f.from === f.to) return; // Messages to self do not use the network.
     const signs = signsOf(world, f);
     this.all.set(f.id, { ...signs, endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
   }
 
-  // A message that waits for the processor, or for a paused node to be resumed, comes up a second time: it arrived the first time.
+  // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
   private ended(f: AnyFlight, at: Micros, by: EventNumber, end: FlightEnd): void {
     const known = this.all.get(f.id);
     if (known === undefined || known.end !== 'under way') return;
@@ -169,10 +169,7 @@ export class FlightLog {
   }
 }
 
-// What stands on the lanes of a stretch of the run: what each node was and believed, until that changed, and each client's commands from asking
-// to answer. Reads the world just after each event, never changes it.
-
-/** One owner. */
+/** Tracks each node's status, role, leader and ballot as time spans. Mutable; do not share. */
 export class NodeLog {
   private readonly now = new Map<NodeId, Stretch>();
   private readonly done: Stretch[] = [];
@@ -213,7 +210,7 @@ function stretchOf(world: AnyWorld, n: AnyNode, at: Micros): Stretch {
 const same = (a: Stretch, b: Stretch): boolean =>
   a.status === b.status && a.role === b.role && a.leader === b.leader && a.ballot?.text === b.ballot?.text;
 
-/** One owner. */
+/** Tracks client operations from request to response. Mutable; do not share. */
 export class OperationLog {
   private readonly open = new Map<number, PastOperation>();
   private readonly done: PastOperation[] = [];

@@ -1,5 +1,5 @@
-// Draws what stands on the lanes of the space–time diagram: who each node believes to lead (a band in that node's colour, solid where it leads
-// itself), when it was down or paused, its syncs below the band, the clients' commands.
+// Draws the lanes of the space-time diagram. A node's band has the color of the leader it follows, and is opaque while it leads. Lanes also
+// show crashes, pauses, syncs and client operations.
 import { isClient } from '../../../base/units.ts';
 import { MARK_SIGNS, type MarkKind, type MarkSign } from '../mark-signs.ts';
 import type { Pen } from '../pen.ts';
@@ -10,7 +10,7 @@ import { COMMAND_BAND, type Lane } from './layout.ts';
 import type { Learned, PastEvent, PastOperation, PastSync, Stretch } from './model.ts';
 import { alphaOf, STEPPED_BACK, type DiagramScene, type Place } from './scene.ts';
 
-/** How strong the colour of a believed leader is. */
+/** Opacity of a follower's band. */
 const BELIEVED = 0.34;
 const PAUSED = 0.25;
 
@@ -43,7 +43,7 @@ function drawGround(pen: Pen, { layout, colours, chosen }: DiagramScene): void {
 
 function drawStretch(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s: Stretch): void {
   const { layout, colours } = scene;
-  // What is at the end of what is known goes on up to the moment shown.
+  // Extend the last known state up to the playhead.
   const to = s.to >= scene.stretch.to ? Math.max(s.to, scene.now) : s.to;
   const [left, right] = [Math.max(place.x(s.from), layout.gutter), Math.min(place.x(to), layout.width)];
   if (right <= left) return;
@@ -73,19 +73,19 @@ function standsBand(pen: Pen, { layout, colours }: DiagramScene, lane: Lane, lef
   });
 }
 
-/** A bar across, as on the stage. */
+/** Draws vertical bars across the band of a paused node. */
 function pausedBars(pen: Pen, { layout, colours }: DiagramScene, lane: Lane, left: number, right: number): void {
   const points: number[] = [];
   for (let x = left + 3; x < right - 1; x += 7) points.push(x, lane.y - layout.band, x, lane.y + layout.band);
   pen.lines(points, { stroke: colours.ink3, width: 1.6 });
 }
 
-/** `3.n3`, where it begins to lead: right of the sign for that. */
+/** Draws the ballot, such as `3.n3`, to the right of the election marker. */
 function ballotWords(pen: Pen, scene: DiagramScene, lane: Lane, left: number, right: number, s: Stretch): void {
   const { layout, colours, lit } = scene;
   const size = layout.unit;
   const words = s.ballot?.text ?? '';
-  // Where it leads already as the picture begins, the names say so.
+  // If the node already leads at the left edge, the lane name shows the ballot instead.
   const begins = scene.stretch.stretches.some((x) => x.node === s.node && x.to === s.from);
   if (!begins || left <= layout.gutter || right - left < textWidth(words, size) + size) return;
   pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, words, {
@@ -97,7 +97,7 @@ function ballotWords(pen: Pen, scene: DiagramScene, lane: Lane, left: number, ri
   });
 }
 
-/** Written: an outline. Syncing: solid. Lost: crossed out. Number of messages that waited. */
+/** Draws a sync: outlined while written, solid while syncing, crossed out if lost. Also shows the number of held messages. */
 function drawSync(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s: PastSync): void {
   const { layout, colours, lit } = scene;
   const isLit = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || lit.events.has(e)) && s.endedBy !== null;
@@ -112,7 +112,7 @@ function drawSync(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s: Pa
   if (s.end === 'lost')
     pen.lines([end - h, y - 1, end + h, y + h + 1, end - h, y + h + 1, end + h, y - 1], { stroke: colours.bad, width: 1.6, alpha });
   if (s.held === 0) return;
-  // What waited leaves when the sync is done.
+  // Held messages are sent when the sync completes.
   if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
   heldWords(pen, scene, { x: written, y: y + h, room: end - written }, s.held, alpha);
 }
@@ -144,7 +144,7 @@ function drawOperation(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, 
   });
 }
 
-/** Where several wait on one lane at once, the first says how many more there are, as on the stage. */
+/** Draws operation labels. Where operations overlap on a lane, the first label counts the others, as on the stage. */
 export function drawOperationWords(pen: Pen, scene: DiagramScene, place: Place): void {
   const { layout, colours, lit, chosen } = scene;
   const size = layout.unit;
@@ -186,10 +186,7 @@ function operationWords({ layout, stretch, now }: DiagramScene, place: Place): r
   return all;
 }
 
-// Draws what happened at single moments of the space–time diagram: slots learned (tinted: known chosen, solid: applied), elections, crashes, acts,
-// violations; and the lane stretches that lead from a cause to what came of it.
-
-/** Signs that stand on a lane; the others are of the world, and stand on the axis. */
+/** Icon paths in a 14 x 14 box. */
 const OUTLINE = { diamond: 'M7 1 L13 7 L7 13 L1 7 Z' } as const;
 
 export function drawMarks(pen: Pen, scene: DiagramScene, place: Place): void {
@@ -204,7 +201,7 @@ export function drawMarks(pen: Pen, scene: DiagramScene, place: Place): void {
   }
 }
 
-/** What is selected, and what it follows from, is ringed on its lane. */
+/** Circles the selected event and its causes on their lanes. */
 function drawTick(pen: Pen, scene: DiagramScene, place: Place, e: PastEvent, lane: Lane | undefined): void {
   const { lit, layout, colours, chosen } = scene;
   if (lane === undefined || !lit.events.has(e.event)) return;
@@ -217,7 +214,7 @@ function drawTick(pen: Pen, scene: DiagramScene, place: Place, e: PastEvent, lan
   });
 }
 
-/** What leads from a cause to what came of it at the same place. */
+/** Highlights the lane segments from a cause to its effect on the same actor. */
 export function drawWaits(pen: Pen, { lit, layout, colours }: DiagramScene, place: Place): void {
   const points = lit.waits.flatMap(({ from, to }) => {
     const lane = layout.laneOf.get(from.actor);
@@ -226,7 +223,7 @@ export function drawWaits(pen: Pen, { lit, layout, colours }: DiagramScene, plac
   if (points.length > 0) pen.lines(points, { stroke: colours.ink, width: Math.max(2, layout.unit * 0.2) });
 }
 
-/** A cell above the band, as in the log. */
+/** Draws learned slots as a log cell above the band: tinted if chosen, solid if applied. */
 function drawLearned(
   pen: Pen,
   scene: DiagramScene,
@@ -276,7 +273,7 @@ function drawCandidate(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, 
 
 function drawMark(pen: Pen, scene: DiagramScene, place: Place, lane: Lane | undefined, e: PastEvent, kind: MarkKind): void {
   const { colours, layout, lit, scrolled } = scene;
-  if (kind === 'lost') return; // its way says so
+  if (kind === 'lost') return; // The message's line already shows the loss.
   const x = place.x(e.at);
   const alpha = alphaOf(lit, lit.events.has(e.event));
   const colour = colourOfMark(colours, MARK_SIGNS[kind], e);
@@ -291,7 +288,7 @@ function colourOfMark(c: Colours, { colour }: MarkSign, e: PastEvent): string {
   return colour === 'ink-2' ? c.ink2 : c[colour];
 }
 
-/** On a ground of its own, so that what passes below does not touch it. */
+/** Draws an icon on a background disc that masks the lines below it. */
 function sign(
   pen: Pen,
   { layout, colours }: DiagramScene,

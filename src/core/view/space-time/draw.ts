@@ -1,5 +1,5 @@
-// Draws the space–time diagram with a pen: lanes first, then messages, the veil over what comes after the moment shown, what has happened by then,
-// words, the axis and the names. A function of the scene alone.
+// Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, the axis and lane
+// names. The output depends only on the scene.
 import { MARK_SIGNS } from '../mark-signs.ts';
 import { shapeOutline } from '../palette.ts';
 import type { Pen } from '../pen.ts';
@@ -12,7 +12,7 @@ import { spanOf, wayOf, xOf, type Way } from './layout.ts';
 import type { PastFlight } from './model.ts';
 import { alphaOf, placeOf, type DiagramScene, type Place } from './scene.ts';
 
-/** Heights of small text between two ticks. */
+/** Spacing of axis ticks, in small-text heights. */
 const TICK_EVERY = 7.5;
 const VEIL = 0.62;
 
@@ -28,7 +28,7 @@ export function drawSpaceTime(pen: Pen, scene: DiagramScene): void {
     drawWaits(pen, scene, place);
     drawMarks(pen, scene, { ...place, from: Math.floor(scene.now) + 1 });
     drawVeil(pen, scene, place);
-    // What has happened by now is whole, also where it stands on the line.
+    // Draw past events after the overlay so that those on the playhead are not half dimmed.
     drawHeads(pen, scene, seen, true);
     drawOperationWords(pen, scene, place);
     drawMarks(pen, scene, { ...place, to: Math.min(place.to, scene.now) });
@@ -53,14 +53,14 @@ function drawTickLines(pen: Pen, scene: DiagramScene, place: Place): void {
   );
 }
 
-/** Over what comes after the moment shown. */
+/** Dims everything after the playhead. */
 function drawVeil(pen: Pen, { layout, colours, now }: DiagramScene, place: Place): void {
   const x = Math.max(place.x(now), layout.gutter);
   if (x < layout.width) pen.rect(x, layout.axis, layout.width - x, layout.height - layout.axis, 0, { fill: colours.surface, alpha: VEIL });
   if (x > layout.gutter && x < layout.width) pen.lines([x, layout.axis, x, layout.height], { stroke: colours.ink, width: 1.6 });
 }
 
-/** Before the stretch, and after it, where more was asked for than there is. */
+/** Shades the parts of the view that were truncated from the collected range. */
 function drawLeftOut(pen: Pen, { layout, colours, stretch }: DiagramScene, place: Place): void {
   const beyond: readonly (readonly [number, number])[] = [
     [layout.gutter, stretch.leftOut.earlier ? place.x(stretch.from) : layout.gutter],
@@ -118,21 +118,17 @@ function drawNames(pen: Pen, scene: DiagramScene): void {
   }
 }
 
-// Draws the messages of the space–time diagram: their ways (questions dashed, answers solid, in the colour of the ballot), at their heads the sign
-// of their kind, ▾ where one was lost. As many ways at once as look alike: a picture has up to 1,500 of them.
-
-/** More messages in view than this have smaller signs and no words; more than that, no signs either. */
+/** Above this many visible messages, icons shrink and labels are hidden. Above `MAX_FLIGHTS_WITH_ICONS`, icons are hidden too. */
 export const SIGNED = 140;
 const SIGNED_SMALL = 420;
 const FAINT = 0.45;
 
 export interface Seen {
   readonly flight: PastFlight;
-  /** As far as it has come. */
+  /** The message's line, up to its arrival or loss. */
   readonly way: Way;
 }
 
-/** The messages in view. */
 export function seenWays({ stretch, layout, view, heartbeats, lit }: DiagramScene, place: Place): Seen[] {
   const seen: Seen[] = [];
   for (const flight of stretch.flights) {
@@ -153,7 +149,7 @@ export function drawWays(pen: Pen, scene: DiagramScene, seen: readonly Seen[]): 
     if (found === undefined) alike.set(key, { points: [way.x0, way.y0, way.x1, way.y1], of: f, isLit });
     else found.points.push(way.x0, way.y0, way.x1, way.y1);
   }
-  // What is lit is drawn last, over the rest.
+  // Lines are batched by style because a diagram has up to 1,500. Highlighted lines are drawn last, on top.
   for (const { points, of, isLit } of [...alike.values()].sort((a, b) => Number(a.isLit) - Number(b.isLit)))
     pen.lines(points, lookOf(scene, of, isLit));
 }
@@ -169,7 +165,7 @@ function lookOf({ colours, lit, layout }: DiagramScene, f: PastFlight, isLit: bo
   };
 }
 
-/** The signs of those that were sent by the moment shown, or of those that were not. */
+/** Draws icons for the messages sent by the playhead time (`sent`), or for those sent later. */
 export function drawHeads(pen: Pen, scene: DiagramScene, seen: readonly Seen[], sent: boolean): void {
   const told = seen.filter(({ flight }) => flight.shape !== 'heartbeat').length;
   const r = scene.layout.unit * (told <= SIGNED ? 0.4 : 0.27);
@@ -199,7 +195,7 @@ function drawLost(pen: Pen, { colours, layout, lit }: DiagramScene, way: Way, is
   pen.sign(MARK_SIGNS.lost.d, way.x1 - 7 * scale, way.y1 - 7 * scale, scale, { fill: colours.warn, alpha: alphaOf(lit, isLit) });
 }
 
-/** The sign is the message: while it is under way it stands where it has come to, afterwards just before where it arrived. */
+/** Returns the position of a message's icon: its current position while in flight, and otherwise just short of its destination. */
 function headOf({ now, layout, view }: DiagramScene, f: PastFlight, way: Way, r: number): { x: number; y: number } {
   const [dx, dy] = [way.x1 - way.x0, way.y1 - way.y0];
   const length = Math.sqrt(dx * dx + dy * dy);
@@ -210,15 +206,13 @@ function headOf({ now, layout, view }: DiagramScene, f: PastFlight, way: Way, r:
   return share >= 1 - before ? end : { x: way.x0 + dx * share, y: way.y0 + dy * share };
 }
 
-// Draws the words beside the messages of the space–time diagram. A label stands on one side of the moment shown, never across it.
-
-/** How far from the moment shown a label keeps, in heights of small text. */
+/** Minimum distance between a label and the playhead, in small-text heights. Labels never cross the playhead. */
 const ASIDE = 0.4;
 
 interface Words {
-  /** The middle. */
+  /** Horizontal center. */
   readonly x: number;
-  /** Of the baseline. */
+  /** Baseline position. */
   readonly y: number;
   readonly width: number;
 }
@@ -229,12 +223,12 @@ export function drawLabels(pen: Pen, scene: DiagramScene, place: Place): void {
   const said = labelsInView(scene, place);
   const taken: Words[] = [...said.filter((s) => !s.moved), ...standsInView(scene, place)];
   for (const s of said) {
-    // One that gives way to the moment shown gives way to all others as well.
+    // A label displaced by the playhead is hidden if it overlaps any other label.
     if (s.moved && taken.some((other) => meet(s, other, size))) continue;
     if (s.moved) taken.push(s);
     pen.text(s.x, s.y, s.flight.label, {
       size,
-      // What was not sent yet is told in a quieter ink: under the veil it could not be read.
+      // Future messages use a muted color instead of the overlay, which would make them unreadable.
       fill: s.flight.sentAt > now ? colours.ink3 : s.flight.ballot === null ? colours.ink2 : ownerColour(colours, s.flight.ballot),
       weight: lit.flights.has(s.flight.id) ? 600 : 500,
       anchor: 'middle',
@@ -248,13 +242,13 @@ const labelled = ({ stretch }: DiagramScene, { from, to }: Place): number =>
 
 interface PlacedWords extends Words {
   readonly flight: PastFlight;
-  /** Away from the moment shown. */
+  /** Whether the label was shifted to avoid the playhead. */
   readonly moved: boolean;
 }
 
 function labelsInView(scene: DiagramScene, place: Place): PlacedWords[] {
   const { labels, layout, view, lit, heartbeats } = scene;
-  // Among very many, words would only cover the picture.
+  // With too many messages, labels would hide the diagram.
   const crowded = labelled(scene, place) > SIGNED;
   return labels.flatMap((of) => {
     const { flight } = of;
@@ -266,7 +260,7 @@ function labelsInView(scene: DiagramScene, place: Place): PlacedWords[] {
   });
 }
 
-/** On the side of the moment shown on which its middle lies, and near to it at most. */
+/** Shifts a label that crosses the playhead to the side on which its center lies. */
 function besideNow({ now, layout }: DiagramScene, place: Place, x: number, width: number): Pick<PlacedWords, 'x' | 'moved'> {
   const room = width / 2 + labelSize(layout) * ASIDE;
   const line = place.x(now);

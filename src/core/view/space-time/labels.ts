@@ -1,5 +1,5 @@
-// Where the labels of messages stand in the space–time diagram: on their way, between two lanes, none over another. Of messages sent at once that
-// say the same, one has it. Placed for a scale, not for what is in view, so that a label stays where it is while the diagram is moved.
+// Places message labels in the space-time diagram on their lines, between lanes and without overlap. A broadcast gets a single label.
+// Placement depends on the scale but not on the viewport, so labels stay put while panning.
 import { textWidth } from '../picture/marks.ts';
 import type { BallotFrame } from '../frame.ts';
 import { wayOf, type DiagramLayout, type Lane } from './layout.ts';
@@ -7,19 +7,19 @@ import type { PastFlight, SpaceTime } from './model.ts';
 
 export interface PlacedLabel {
   readonly flight: PastFlight;
-  /** From where time 0 stands, px; and the baseline. */
+  /** `x` is in pixels from time 0, and `y` is the baseline. */
   readonly x: number;
   readonly y: number;
 }
 
-/** In sizes of its text. */
+/** Line height as a multiple of the font size. */
 const LINE = 1.15;
-/** A way shorter than this has no label, px. */
+/** Lines shorter than this many pixels get no label. */
 const SHORTEST = 14;
 
 export const labelSize = (layout: Pick<DiagramLayout, 'unit'>): number => layout.unit;
 
-/** What is said beside the sign of a candidate: from its moment on, above its lane; the baseline. */
+/** Returns the label of a candidate's icon: `x` is relative to the event and `y` is the baseline above the lane. */
 export const candidateWords = (
   { unit, band }: Pick<DiagramLayout, 'unit' | 'band'>,
   lane: Lane,
@@ -30,7 +30,7 @@ export const candidateWords = (
   text: `election ${ballot.text}`,
 });
 
-/** `urgent`: these first, and all of them. */
+/** Messages in `priorityIds` are placed first and labeled regardless of their kind. */
 export function placeLabels(
   { flights, events }: Pick<SpaceTime, 'flights' | 'events'>,
   layout: DiagramLayout,
@@ -49,7 +49,7 @@ export function placeLabels(
   const zero = { scale, x: -layout.gutter };
   for (const f of [...flights.filter((x) => urgent.has(x.id)), ...flights.filter((x) => !urgent.has(x.id))]) {
     const must = urgent.has(f.id);
-    // What a client asks stands on its lane.
+    // A client's operation is already labeled on its lane.
     if ((f.shape === 'heartbeat' || f.shape === 'client') && !must) continue;
     const key = `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
     const way = said.has(key) ? null : wayOf(layout, zero, f);
@@ -64,7 +64,7 @@ export function placeLabels(
   return placed;
 }
 
-/** Between the lanes that it passes, from its sender on; where it passes none, on the middle of what there is of its way. */
+/** Returns candidate positions between the lanes that the line crosses, or the line's midpoint if it crosses none. */
 function spotsOf(f: PastFlight, way: NonNullable<ReturnType<typeof wayOf>>, { lanes }: DiagramLayout): { x: number; y: number }[] {
   const [top, foot] = way.y0 < way.y1 ? [way.y0, way.y1] : [way.y1, way.y0];
   const between = lanes.flatMap((lane, i) => {
@@ -76,11 +76,11 @@ function spotsOf(f: PastFlight, way: NonNullable<ReturnType<typeof wayOf>>, { la
   if (way.y0 > way.y1) between.reverse();
   const at = (y: number): { x: number; y: number } => ({ x: way.x0 + ((way.x1 - way.x0) * (y - way.y0)) / (way.y1 - way.y0 || 1), y });
   if (between.length === 0) between.push((way.y0 + way.y1) / 2);
-  // An answer is read where it arrives, a question where it leaves.
+  // Prefer the receiver's end for a response and the sender's end for a request.
   return (f.answer ? between.reverse() : between).map(at);
 }
 
-/** What is taken, in rows of one height. */
+/** Occupied horizontal intervals, bucketed into rows of equal height. */
 class Places {
   private readonly rows = new Map<number, [number, number][]>();
   private readonly height: number;

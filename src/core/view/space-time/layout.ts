@@ -1,11 +1,11 @@
-// Where things stand in the space–time diagram: time from left to right, a lane a node, the clients above. Plain arithmetic in px; knows neither
-// canvas nor pointer, so that drawing, pressing and exported pictures agree.
+// Layout and viewport of the space-time diagram: time runs left to right, with one lane per node and the clients on top. Pure pixel
+// arithmetic shared by drawing, hit testing and export.
 import { nameOf, type Address, type Micros, type NodeId } from '../../../base/units.ts';
 import type { Config } from '../../sim/config.ts';
 import { longestDelay, type Geography } from '../../sim/regions.ts';
 import type { PastFlight, SpaceTime } from './model.ts';
 
-/** What is in view: `scale` px a millisecond, and where time 0 stands, in px right of the gutter. */
+/** Zoom and pan. `scale` is in pixels per millisecond; `x` is the position of time 0 in pixels right of the gutter. */
 export interface DiagramView {
   readonly scale: number;
   readonly x: number;
@@ -13,11 +13,11 @@ export interface DiagramView {
 
 export interface Lane {
   readonly name: string;
-  /** Null: the clients' lane. */
+  /** Null for a client lane. */
   readonly node: NodeId | null;
   readonly top: number;
   readonly height: number;
-  /** The middle of its band: where messages leave and arrive. */
+  /** Center of the lane's band, where messages start and end. */
   readonly y: number;
 }
 
@@ -26,7 +26,7 @@ export interface DiagramLayout {
   readonly height: number;
   /** Height of small text. */
   readonly unit: number;
-  /** Width of the names. */
+  /** Width of the column of lane names. */
   readonly gutter: number;
   /** Height of the axis above the lanes. */
   readonly axis: number;
@@ -40,11 +40,11 @@ export interface LayoutOptions {
   readonly width: number;
   readonly height: number;
   readonly unit: number;
-  /** Whether each client has a lane. */
+  /** Whether each client has its own lane. */
   readonly unfolded: boolean;
 }
 
-/** In heights of small text. */
+/** Sizes in small-text heights. */
 const GUTTER = 3.6;
 const LONG_GUTTER = 4.7;
 const AXIS = 1.9;
@@ -52,7 +52,7 @@ const LEAST_LANE = 2.45;
 const LEAST_CLIENT = 1.7;
 const MOST_LANE = 7.5;
 
-/** The lanes, as high as there is room for; where there is too little, the diagram is higher than `height` and scrolls. */
+/** Sizes the lanes to fill `height`. If they do not fit, the diagram is taller and scrolls. */
 export function layoutDiagram(
   { nodes, clients }: Pick<SpaceTime, 'nodes' | 'clients'>,
   { width, height, unit, unfolded }: LayoutOptions,
@@ -74,7 +74,7 @@ export function layoutDiagram(
   return { width, height: Math.max(height, top), unit, gutter, axis, lanes, laneOf, band: unit * 0.3 };
 }
 
-/** Half the height of a command on a lane of clients, in heights of small text: its words stand in it. */
+/** Half the height of an operation's bar on a client lane, in small-text heights. The bar contains its label. */
 export const COMMAND_BAND = 0.62;
 
 const CLIENT_WEIGHT = 0.6;
@@ -99,13 +99,13 @@ export const xOf = (layout: Pick<DiagramLayout, 'gutter'>, view: DiagramView, at
 export const timeAt = (layout: Pick<DiagramLayout, 'gutter'>, view: DiagramView, x: number): Micros =>
   ((x - layout.gutter - view.x) / view.scale) * 1000;
 
-/** The stretch of time in view. */
+/** Returns the visible time range. */
 export const spanOf = (layout: DiagramLayout, view: DiagramView): { readonly from: Micros; readonly to: Micros } => ({
   from: timeAt(layout, view, layout.gutter),
   to: timeAt(layout, view, layout.width),
 });
 
-/** A message's way, as far as it comes: to its receiver's lane, or to where it is lost. Null: it has no lane to leave or to arrive at. */
+/** A message's line from the sender's lane to the receiver's lane, or to the point where it is lost. */
 export interface Way {
   readonly x0: number;
   readonly y0: number;
@@ -132,34 +132,32 @@ export function wayOf(
   };
 }
 
-/** From the middle of a lane to the edge of its band, down or up. */
+/** Returns the signed offset from a lane's center to the edge of its band. */
 const edge = ({ band, unit }: DiagramLayout, lane: Lane, down: boolean): number =>
   (lane.node === null ? unit * COMMAND_BAND : band) * (down ? 1 : -1);
 
-// Where the space–time diagram looks: along with the moment shown, or where a person has put it. Arithmetic in px and µs; moves nothing itself.
-
-/** px a millisecond. */
+/** Zoom limits in pixels per millisecond. */
 export const MIN_SCALE = 0.02;
 export const MAX_SCALE = 4000;
 
-/** Shares of the width: where the moment shown stands while it plays, where it comes to when it had left the picture, how near to an edge it may come. */
+/** Playhead positions as fractions of the width: during playback, after recentering, after a page turn, and the limits near each edge. */
 const PLAYS_AT = 0.72;
 const COMES_TO = 0.6;
 const TURNS_TO = 0.15;
 const EDGE = 0.04;
 const FAR_EDGE = 0.92;
-/** Of the span, how much of nothing may be in view before the beginning or after the end. */
+/** Fraction of the viewport that may extend before the start or after the end of the run. */
 const BEYOND = 0.3;
-/** A stretch that passes in less real time than this cannot be followed with the eye. */
+/** A viewport that scrolls past in less real time than this is too fast to follow. */
 const FAST_MILLIS = 1500;
 
-/** A few round trips, so that one command is seen from end to end. */
+/** Returns the initial scale, which fits a few round trips so that a whole command is visible. */
 export const firstScale = (config: Delays, width: number): number => withinScale(width / Math.max(0.1, roundTrips(config) / 1000));
 
 type Delays = Geography & Pick<Config, 'syncMicros'>;
 const roundTrips = (config: Delays): Micros => longestDelay(config) * 8 + config.syncMicros * 4;
 
-/** The same around a moment. */
+/** Returns the initial time range around `t`, a few round trips long. */
 export function firstSpan(config: Delays, t: Micros): { readonly from: Micros; readonly to: Micros } {
   const from = Math.max(0, t - roundTrips(config) * COMES_TO);
   return { from, to: from + Math.max(100, roundTrips(config)) };
@@ -167,7 +165,7 @@ export function firstSpan(config: Delays, t: Micros): { readonly from: Micros; r
 
 export const withinScale = (scale: number): number => Math.max(MIN_SCALE, Math.min(MAX_SCALE, scale));
 
-/** Whether what is in view passes too fast to be followed: then it is shown a stretch at a time. */
+/** Whether playback is too fast for smooth scrolling, in which case the diagram advances one range at a time. */
 export function passesTooFast(layout: DiagramLayout, view: DiagramView, speed: number): boolean {
   const { from, to } = spanOf(layout, view);
   return (to - from) / 1000 / speed < FAST_MILLIS;
@@ -178,7 +176,7 @@ const at = (layout: DiagramLayout, view: DiagramView, t: Micros, share: number):
   x: (layout.width - layout.gutter) * share - (t / 1000) * view.scale,
 });
 
-/** With the moment shown in sight. `turning`: page by page instead of gliding. */
+/** Pans the view to keep the playhead visible. `paged` advances by pages instead of scrolling smoothly. */
 export function followed(layout: DiagramLayout, view: DiagramView, t: Micros, playing: boolean, turning: boolean): DiagramView {
   const share = (xOf(layout, view, t) - layout.gutter) / Math.max(1, layout.width - layout.gutter);
   if (share < EDGE) return at(layout, view, t, COMES_TO);
@@ -187,10 +185,10 @@ export function followed(layout: DiagramLayout, view: DiagramView, t: Micros, pl
   return share > PLAYS_AT ? at(layout, view, t, share > 1.2 ? COMES_TO : PLAYS_AT) : view;
 }
 
-/** With the end of a stretch near the right edge: where time passes too fast. */
+/** Pans so that `end` is near the right edge. Used when playback is too fast to follow. */
 export const atItsEnd = (layout: DiagramLayout, view: DiagramView, end: Micros): DiagramView => at(layout, view, end, FAR_EDGE);
 
-/** Not further than a little before the beginning, or a little after the end. */
+/** Limits panning to slightly before the start and slightly after the end of the run. */
 export function withinRun(layout: DiagramLayout, view: DiagramView, end: Micros): DiagramView {
   const { from, to } = spanOf(layout, view);
   const room = (to - from) * BEYOND;
@@ -201,13 +199,13 @@ export function withinRun(layout: DiagramLayout, view: DiagramView, end: Micros)
     : view;
 }
 
-/** Closer or farther, about a place in px. */
+/** Zooms by `factor` around the pixel position `anchorX`. */
 export function zoomed(layout: DiagramLayout, view: DiagramView, factor: number, about: number): DiagramView {
   const scale = withinScale(view.scale * factor);
   return { scale, x: about - layout.gutter - (timeAt(layout, view, about) / 1000) * scale };
 }
 
-/** With the moment in the middle, where it is out of sight. */
+/** Centers time `t` if it is outside the view. */
 export function revealed(layout: DiagramLayout, view: DiagramView, t: Micros): DiagramView {
   const share = (xOf(layout, view, t) - layout.gutter) / Math.max(1, layout.width - layout.gutter);
   return share < EDGE || share > 1 - EDGE ? at(layout, view, t, 0.5) : view;

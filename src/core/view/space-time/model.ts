@@ -1,42 +1,41 @@
-// A stretch of the run as its space–time diagram needs it: every message from where it was sent to where it arrived or was lost, what each node
-// was and believed, its syncs, and what happened when. Plain data, made by `SpaceTimeCollector` in the worker, read by the drawing and the twin.
+// Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { TimelineMark } from '../../narration/described.ts';
 import type { BallotFrame, FlightFrame, NodeStatus, Role } from '../frame.ts';
 
-/** Everything that happened from `from` to `to` is here, and nothing else. */
+/** The messages, events, node states, syncs and client operations between `from` and `to`. */
 export interface SpaceTime {
   readonly from: Micros;
   readonly to: Micros;
-  /** The events that it covers: `first` … `end − 1`. */
+  /** The range covers events `first` to `end - 1`. */
   readonly first: EventNumber;
   readonly end: EventNumber;
   readonly nodes: readonly NodeId[];
-  /** Those that sent, waited or were answered in it. */
+  /** Clients that were active in the range. */
   readonly clients: readonly ClientId[];
   readonly flights: readonly PastFlight[];
   readonly events: readonly PastEvent[];
   readonly stretches: readonly Stretch[];
   readonly syncs: readonly PastSync[];
   readonly operations: readonly PastOperation[];
-  /** More was asked for than is drawn: what lies before `from`, or after `to`, was left out. */
+  /** Whether the requested range was truncated before `from` or after `to`. */
   readonly leftOut: { readonly earlier: boolean; readonly later: boolean };
-  /** Whether all heartbeats are among the messages, or only those of which something came. */
+  /** If false, `flights` includes only the heartbeats that had an effect. */
   readonly heartbeats: boolean;
 }
 
 export type FlightEnd = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | 'under way';
 
-/** A message from end to end. Its way goes from (`sentAt`, `from`) towards (`arrivesAt`, `to`), as far as `endsAt`. */
+/** A message's whole lifetime. Its line runs from (`sentAt`, `from`) toward (`arrivesAt`, `to`) and stops at `endsAt`. */
 export interface PastFlight extends Pick<
   FlightFrame,
   'id' | 'from' | 'to' | 'type' | 'shape' | 'answer' | 'ballot' | 'label' | 'sentAt' | 'arrivesAt' | 'duplicate' | 'command' | 'slot'
 > {
   readonly endsAt: Micros;
   readonly end: FlightEnd;
-  /** The event that sent it; null: not known yet. */
+  /** The event that sent the message, or null if unknown. */
   readonly sentBy: EventNumber | null;
-  /** The event at which it arrived or was lost; null: it has not. */
+  /** The event at which the message arrived or was lost, or null if it is still in flight. */
   readonly endedBy: EventNumber | null;
 }
 
@@ -45,71 +44,71 @@ export interface PastEvent {
   readonly at: Micros;
   readonly actor: Address;
   readonly kind: 'deliver' | 'lose' | 'sync' | 'group' | 'timer' | 'client' | 'input';
-  /** What made it happen; where a quorum did, every answer that counted. */
+  /** Direct causes of the event. For a quorum, includes every counted response. */
   readonly because: readonly EventNumber[];
-  /** The message that arrived or was lost. */
+  /** ID of the message that arrived or was lost. */
   readonly flight?: number;
-  /** A heartbeat, or its timer, and nothing came of it. */
+  /** Set for a heartbeat or timer event that had no effect. */
   readonly faint?: true;
   readonly learned?: readonly Learned[];
   readonly marks?: readonly Pick<TimelineMark, 'kind' | 'text'>[];
-  /** It starts an election in this ballot, or leads it. */
+  /** The ballot in which the node becomes a candidate or leader. */
   readonly ballot?: BallotFrame;
   readonly becomes?: 'candidate' | 'leader';
   readonly command?: string;
 }
 
-/** A slot that the node learned to be chosen, or applied. */
+/** A slot that a node learned was chosen, or applied. */
 export interface Learned {
   readonly slot: Slot;
-  /** Whose ballot; null where the event does not say. */
+  /** The slot's ballot, or null if the event does not record it. */
   readonly ballot: BallotFrame | null;
   readonly applied: boolean;
   readonly noop: boolean;
 }
 
-/** What a node was and believed, until something of it changed. */
+/** A time span in which a node's status, role, leader and ballot are constant. */
 export interface Stretch {
   readonly node: NodeId;
   readonly from: Micros;
   readonly to: Micros;
   readonly status: NodeStatus;
   readonly role: Role;
-  /** Whom it believes to lead, 0: nobody. */
+  /** The leader according to this node, or 0 if it knows none. */
   readonly leader: NodeId;
-  /** The ballot that it leads or stands in, or has promised. */
+  /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
   readonly ballot: BallotFrame | null;
 }
 
-/** One sync: the first record that it covers written, begun, done; and what left only then. */
+/** One disk sync, from the first write it covers to its completion. */
 export interface PastSync {
   readonly node: NodeId;
   readonly writtenAt: Micros;
-  /** Null: what was written still waits for a sync. */
+  /** Start of the sync, or null if the written rows are still waiting for it. */
   readonly began: Micros | null;
   readonly endsAt: Micros;
   readonly end: 'synced' | 'lost' | 'under way';
   readonly rows: number;
-  /** Messages that waited for it. */
+  /** Number of messages held until the sync completed. */
   readonly held: number;
   readonly writtenBy: EventNumber | null;
   readonly beganBy: EventNumber | null;
   readonly endedBy: EventNumber | null;
 }
 
-/** A client's command from its first sending to its answer. */
+/** A client operation from its first attempt to its response. */
 export interface PastOperation {
   readonly client: ClientId;
   readonly command: string;
   readonly label: string;
   readonly from: Micros;
-  /** Null: not answered yet. */
+  /** Time of the response, or null if it is pending. */
   readonly to: Micros | null;
   readonly askedBy: EventNumber | null;
   readonly answeredBy: EventNumber | null;
 }
 
-/** Messages drawn at most: more could not be told apart. */
+/** Maximum number of messages in a diagram. More would be indistinguishable. */
 export const MAX_PAST_FLIGHTS = 1500;
 
 export const isHeartbeat = (f: Pick<PastFlight, 'shape'>): boolean => f.shape === 'heartbeat';

@@ -1,5 +1,5 @@
-// What lies under a place of the space–time diagram: a moment on a lane, a message's way, a sync, a node's name. The nearest, and of things equally
-// near the rarer one.
+// Hit testing and keyboard navigation for the space-time diagram. The nearest event, message, sync or node name wins; ties go to the more
+// significant event.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { wayOf, type DiagramLayout, type Way } from './layout.ts';
 import type { PastEvent, PastFlight, SpaceTime } from './model.ts';
@@ -10,9 +10,9 @@ export type Hit =
   | { readonly kind: 'event'; readonly event: PastEvent }
   | { readonly kind: 'node'; readonly node: NodeId };
 
-/** How near is near enough, in heights of small text. */
+/** Hit radius in small-text heights. */
 const NEAR = 0.75;
-/** A moment on a lane is preferred to a way that passes by. */
+/** Distance bonus that favors an event over a message line passing nearby. */
 const EVENT_BONUS = 0.35;
 
 export function hitAt(scene: DiagramScene, x: number, y: number): Hit | null {
@@ -47,7 +47,7 @@ function nearestEvent(scene: DiagramScene, x: number, y: number, near: number): 
     if (dx > near * 1.6) continue;
     const lane = layout.laneOf.get(e.actor);
     const top = lane?.y ?? layout.axis + scrolled + layout.unit * 0.7;
-    // A cell stands above the band.
+    // A learned slot's cell extends the hit area above the band.
     const dy = e.learned !== undefined && y < top ? Math.max(0, top - y - layout.unit * 1.5) : Math.abs(top - y);
     const away = distance(dx, dy) - (rank(e) * layout.unit) / 4;
     if (distance(dx, dy) <= near && (best === null || away <= best.distance)) best = { found: e, distance: away };
@@ -75,7 +75,7 @@ function distanceTo({ x0, y0, x1, y1 }: Way, x: number, y: number): number {
   return distance(x0 + dx * share - x, y0 + dy * share - y);
 }
 
-/** A sync stands for the event that ended it, or else for the one that began it. */
+/** A hit on a sync selects the event that ended it, or else the event that started it. */
 function syncAt(scene: DiagramScene, x: number, y: number): Hit | null {
   const { layout, stretch } = scene;
   const place = placeOf(scene);
@@ -92,20 +92,17 @@ function syncAt(scene: DiagramScene, x: number, y: number): Hit | null {
 const eventOf = (events: readonly PastEvent[], number: EventNumber | null): PastEvent | undefined =>
   number === null ? undefined : events.find((e) => e.event === number);
 
-// Going from event to event in the space–time diagram by keys: along time, along a lane, from lane to lane, and back to a cause. What is not drawn
-// is passed over.
-
-/** Those that can be seen, in order. */
+/** Returns the visible events in order. Keyboard navigation skips all others. */
 export const stops = (s: Pick<SpaceTime, 'events'>, heartbeats: boolean): readonly PastEvent[] =>
   heartbeats ? s.events : s.events.filter((e) => e.faint !== true);
 
-/** The next one, or the one before; where none is selected, the one nearest to the moment shown. */
+/** Returns the next or previous event. Without a selection, returns the last event at or before the playhead. */
 export function stepAlong(events: readonly PastEvent[], from: EventNumber | null, now: Micros, by: 1 | -1): PastEvent | null {
   if (from === null) return events.findLast((e) => e.at <= now) ?? events[0] ?? null;
   return (by === 1 ? events.find((e) => e.event > from) : events.findLast((e) => e.event < from)) ?? null;
 }
 
-/** The nearest in time on the nearest lane up or down on which something happened. */
+/** Returns the event closest in time on the next lane above or below that has events. */
 export function stepAcross(
   events: readonly PastEvent[],
   { lanes, laneOf }: Pick<DiagramLayout, 'lanes' | 'laneOf'>,

@@ -1,10 +1,10 @@
-// What the page has of a stretch lags a little behind while the run goes on: the frame that is shown fills it up to now, with the messages under
-// way, the syncs under way, and who is what. Nothing is guessed but that what is not under way any more has arrived.
+// During playback the collected range lags behind the current frame. This module fills the gap from the frame's in-flight messages, syncs
+// and node states. Its only guess is that a message missing from the frame has arrived.
 import type { EventNumber } from '../../../base/units.ts';
 import type { FlightFrame, Frame, NodeFrame } from '../frame.ts';
 import type { PastFlight, PastSync, SpaceTime, Stretch } from './model.ts';
 
-/** The stretch up to the frame's moment. One that reaches that far already, or is too old to follow on from, stays as it is. */
+/** Extends the range to the frame's time. Returns it unchanged if it already reaches that far or its end was truncated. */
 export function withPresent(s: SpaceTime, frame: Frame): SpaceTime {
   if (frame.event <= s.end || frame.at < s.to || s.leftOut.later) return s;
   const underWay = new Map(frame.flights.map((f) => [f.id, f]));
@@ -22,7 +22,7 @@ export function withPresent(s: SpaceTime, frame: Frame): SpaceTime {
   };
 }
 
-// It may have been lost as well: the next stretch says so.
+// The message may actually have been lost. The next collected range corrects that.
 const arrived = (f: PastFlight, frame: Frame): PastFlight =>
   f.endsAt > frame.at ? { ...f, endsAt: frame.at, end: 'dropped' } : { ...f, end: f.endsAt < f.arrivesAt ? 'lost' : 'arrived' };
 

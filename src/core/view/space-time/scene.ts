@@ -1,4 +1,4 @@
-// What a drawing of the space–time diagram is made from: the stretch, where it stands, what is lit, the colours, and the moment shown.
+// All inputs needed to draw the space-time diagram.
 import type { Micros } from '../../../base/units.ts';
 import type { Colours } from '../picture/colours.ts';
 import type { Chosen, Lit } from './causes.ts';
@@ -14,20 +14,20 @@ export interface DiagramScene {
   readonly chosen: Chosen;
   readonly labels: readonly PlacedLabel[];
   readonly colours: Colours;
-  /** The moment shown; what comes after it lies under a veil. */
+  /** Playhead time. Everything after it is dimmed. */
   readonly now: Micros;
-  /** How far the box has been scrolled down: the axis stays in sight, px. */
+  /** Vertical scroll offset in pixels, used to keep the axis visible. */
   readonly scrolled: number;
   readonly heartbeats: boolean;
 }
 
-/** How strongly what is not lit is drawn while something is. */
+/** Opacity of everything that is not highlighted while a highlight is active. */
 export const STEPPED_BACK = 0.28;
 
-/** Places of one drawing, with what they are asked for most. */
+/** Maps time to x for one drawing pass. */
 export interface Place {
   readonly x: (at: Micros) => number;
-  /** The stretch of time in view, a little wider than the picture. */
+  /** The visible time range, with a small margin on each side. */
   readonly from: Micros;
   readonly to: Micros;
 }
@@ -38,5 +38,5 @@ export function placeOf({ layout, view }: Pick<DiagramScene, 'layout' | 'view'>)
   return { x: (at) => xOf(layout, view, at), from: from - room, to: to + room };
 }
 
-/** Strong, or stepped back. */
+/** Returns an item's opacity: dimmed if only other items are highlighted. */
 export const alphaOf = (lit: Lit, isLit: boolean): number => (lit.any && !isLit ? STEPPED_BACK : 1);

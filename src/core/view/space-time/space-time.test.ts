@@ -1,5 +1,4 @@
-// The space–time diagram on a golden scenario: what is collected of a stretch of a real run, what follows from what, how much of it is kept, and
-// what is drawn.
+// Tests collection, causality, truncation and drawing of the space-time diagram on a golden scenario.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Moment } from '../../history/moment.ts';
 import { openScenario } from '../../scenario/open-scenario.ts';
@@ -35,7 +34,7 @@ run until acknowledged 4
 
 const NOBODY: Chosen = { event: null, flight: null, slot: null, node: null, command: '' };
 
-/** The whole golden run, executed again from its beginning. */
+/** Replays the whole scenario and collects its diagram data. */
 function collected(heartbeats = false, scenario = GOLDEN): SpaceTime {
   const opened = openScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
@@ -51,8 +50,8 @@ beforeAll(() => {
   run = collected();
 });
 
-describe('what is collected', () => {
-  it('has every message from where it was sent to where it arrived', () => {
+describe('collection', () => {
+  it('records each message from send to arrival', () => {
     const prepares = run.flights.filter((f) => f.type === 'Prepare');
     expect(prepares.map((f) => [f.from, f.to, f.answer, f.shape])).toContainEqual([1, 2, false, 'phase1']);
     for (const f of run.flights) {
@@ -63,15 +62,15 @@ describe('what is collected', () => {
     }
   });
 
-  it('is the same each time, and has heartbeats only where they are wanted', () => {
+  it('is deterministic and includes idle heartbeats only on request', () => {
     expect(collected()).toEqual(run);
     const heartbeats = (s: SpaceTime) => s.flights.filter((f) => f.shape === 'heartbeat');
-    // But those of which something came: by one a follower learns what is chosen.
+    // Heartbeats with an effect are kept, such as those that tell a follower about a chosen slot.
     for (const f of heartbeats(run)) expect(run.events.find((e) => e.event === f.endedBy)!.faint).toBeUndefined();
     expect(heartbeats(collected(true)).length).toBeGreaterThan(heartbeats(run).length);
   });
 
-  it('says that what came to a node that was down is lost there', () => {
+  it('marks messages to a crashed node as lost', () => {
     const down = run.stretches.find((s) => s.node === 1 && s.status === 'crashed')!;
     expect(down.to - down.from).toBe(5000);
     for (const f of run.flights.filter((x) => x.end === 'down')) {
@@ -80,7 +79,7 @@ describe('what is collected', () => {
     }
   });
 
-  it('has each sync from the record written, and what waited for it', () => {
+  it('records each sync from its first write, with its held messages', () => {
     const synced = run.syncs.filter((s) => s.end === 'synced');
     expect(synced.length).toBeGreaterThan(6);
     for (const s of synced) {
@@ -88,18 +87,18 @@ describe('what is collected', () => {
       expect(s.endsAt).toBeGreaterThan(s.began!);
     }
     expect(synced.some((s) => s.held > 0)).toBe(true);
-    // What is sent only then is sent by the event that ends the sync.
+    // Held messages are sent by the event that ends the sync.
     const held = synced.find((s) => s.held > 0 && s.node === 2)!;
     expect(run.flights.some((f) => f.sentBy === held.endedBy && f.sentAt === held.endsAt)).toBe(true);
   });
 
-  it('knows who led, and whom the others believed to lead', () => {
+  it("records the leader and each follower's view of it", () => {
     const leads = run.stretches.find((s) => s.node === 1 && s.role === 'leader')!;
     expect(leads.ballot?.text).toBe('1.n1');
     expect(run.stretches.some((s) => s.node === 2 && s.leader === 1 && s.from >= leads.from)).toBe(true);
   });
 
-  it('keeps the messages nearest to the moment asked about, and says what it leaves out', () => {
+  it('keeps the messages nearest to the focus time and reports truncation', () => {
     const about = run.flights[20]!.sentAt;
     const part = bounded(run, about, 10);
     expect(part.flights).toHaveLength(10);
@@ -111,8 +110,8 @@ describe('what is collected', () => {
   });
 });
 
-describe('because of what', () => {
-  it('a leader leads because of every promise that counted, and of its own candidacy', () => {
+describe('causal past', () => {
+  it('traces an election to the candidacy and every counted promise', () => {
     const lead = run.events.find((e) => e.becomes === 'leader')!;
     expect(lead.because.length).toBeGreaterThan(1);
     const past = becauseOf(run, lead.event);
@@ -124,7 +123,7 @@ describe('because of what', () => {
     expect(sayBecause(past)).toMatch(/^It follows from \d+ events and \d+ messages?\.$/);
   });
 
-  it('what lies before the stretch is said', () => {
+  it('reports causes that precede the range', () => {
     const lead = run.events.find((e) => e.becomes === 'leader')!;
     const cut = { ...run, first: lead.event, events: run.events.filter((e) => e.event >= lead.event) };
     expect(becauseOf(cut, lead.event).earlier).toEqual([...lead.because].sort((a, b) => a - b));
@@ -141,7 +140,7 @@ function scene(change: Partial<DiagramScene> = {}): DiagramScene {
   return { ...base, now: 150_000, scrolled: 0, heartbeats: false, ...change };
 }
 
-/** Writes down what is drawn. */
+/** A pen that logs its drawing calls. */
 class LogPen implements Pen {
   readonly log: string[] = [];
   lines(points: readonly number[], look: { dash?: readonly number[]; stroke: string }): void {
@@ -161,7 +160,7 @@ class LogPen implements Pen {
   }
 }
 
-/** The texts of a drawing, with where they begin and end. */
+/** Returns each drawn text with its horizontal extent. */
 function textsOf(at: DiagramScene): { readonly text: string; readonly left: number; readonly right: number }[] {
   const texts: ReturnType<typeof textsOf> = [];
   const pen = new LogPen();
@@ -174,14 +173,14 @@ function textsOf(at: DiagramScene): { readonly text: string; readonly left: numb
   return texts;
 }
 
-describe('the drawing', () => {
+describe('drawing', () => {
   const drawn = (change: Partial<DiagramScene> = {}): string[] => {
     const pen = new LogPen();
     drawSpaceTime(pen, scene(change));
     return pen.log;
   };
 
-  it('draws questions dashed and answers solid, in the colour of the ballot', () => {
+  it("draws requests dashed and responses solid, in the ballot's color", () => {
     const log = drawn();
     const n1 = COLOURS.light.nodes[0]!;
     expect(log.some((l) => l.startsWith('lines') && l.endsWith(`${n1} dashed`))).toBe(true);
@@ -189,7 +188,7 @@ describe('the drawing', () => {
     for (const name of ['n1', 'n2', 'n3']) expect(log.some((l) => l.startsWith(`text ${name} `))).toBe(true);
   });
 
-  it('no label lies across the moment shown, and none beyond the right edge', () => {
+  it('keeps labels off the playhead and inside the right edge', () => {
     const labels = new Set(run.flights.filter((f) => f.shape !== 'client').map((f) => f.label));
     for (let now = run.from; now <= run.to; now += 700) {
       const at = scene({ now, view: { scale: 4, x: 400 - (now / 1000) * 4 } });
@@ -201,7 +200,7 @@ describe('the drawing', () => {
     }
   });
 
-  it('says how many more commands wait on one lane', () => {
+  it('counts overlapping operations on a shared lane', () => {
     const wait = (client: number, from: number) => ({ ...run.operations[0]!, client, from, to: null, label: `x=${client}` });
     const stretch = { ...run, clients: [101, 102, 103], operations: [wait(101, 100_000), wait(102, 100_500), wait(103, 101_000)] };
     const texts = (unfolded: boolean): string[] => {
@@ -212,23 +211,23 @@ describe('the drawing', () => {
     expect(texts(true)).toEqual(['x=101', 'x=102', 'x=103']);
   });
 
-  it('sets no text smaller than small text', () => {
+  it('draws no text below the small text size', () => {
     for (const line of drawn().filter((l) => l.startsWith('text'))) expect(Number(line.split(' ').at(-1))).toBeGreaterThanOrEqual(11);
   });
 
-  it('is a function of the scene', () => {
+  it('depends only on the scene', () => {
     expect(drawn()).toEqual(drawn());
   });
 
-  it('draws 1,500 messages in few strokes', () => {
+  it('batches 1,500 messages into few drawing calls', () => {
     const many = Array.from({ length: 1500 }, (_, i) => ({ ...run.flights[i % run.flights.length]!, id: i }));
     const log = drawn({ stretch: { ...run, flights: many }, labels: [] });
     expect(log.filter((l) => l.startsWith('lines')).length).toBeLessThan(run.events.length + 400);
   });
 });
 
-describe('as a picture', () => {
-  it('has what the page draws, cut at the edges, and says it in words', () => {
+describe('image export', () => {
+  it('contains the clipped diagram and its alt text', () => {
     const frame = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
     const span = { from: run.from, to: run.to, t: run.to };
     const picture = diagramPicture(frame, run, { title: 'Golden & more', theme: 'light', ...span, heartbeats: false, unfolded: false });
@@ -240,8 +239,8 @@ describe('as a picture', () => {
   });
 });
 
-describe('what lies where', () => {
-  it('a press on a message’s way finds it, one on a name the node', () => {
+describe('interaction', () => {
+  it('hit-tests message lines and node names', () => {
     const s = scene();
     const f = run.flights.find((x) => x.type === 'Prepare' && x.to === 3)!;
     const way = wayOf(s.layout, s.view, f)!;
@@ -266,7 +265,7 @@ describe('what lies where', () => {
     expect(other.actor).toBe(2);
   });
 
-  it('zooms about a place, and follows the moment shown', () => {
+  it('zooms around a point and follows the playhead', () => {
     const at = layout();
     const near = zoomed(at, VIEW, 3, 400);
     expect(timeAt(at, near, 400)).toBeCloseTo(timeAt(at, VIEW, 400), 6);
@@ -276,8 +275,8 @@ describe('what lies where', () => {
   });
 });
 
-describe('in words', () => {
-  it('says what the picture says', () => {
+describe('text alternative', () => {
+  it('describes the range, nodes and messages', () => {
     const words = sayStretch(run, run.from, run.to, false);
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
@@ -287,14 +286,14 @@ describe('in words', () => {
     );
   });
 
-  it('uses Raft’s words for a run of Raft', () => {
+  it('uses Raft terminology for a Raft run', () => {
     const raft = collected(false, GOLDEN.replace('cluster 3', 'cluster 3 protocol=raft'));
     const said = JSON.stringify(sayStretch(raft, raft.from, raft.to, false, termsOf({ protocol: 'raft' })));
     expect(said).toContain('index 2 applied');
     expect(said).not.toMatch(/ballot|slot|promise|chosen/i);
   });
 
-  it('lights the way of one command', () => {
+  it('highlights the messages of one command', () => {
     const command = run.flights.find((f) => f.type === 'Accept')!.command;
     const lit = litOf(run, { ...NOBODY, command });
     const types = new Set([...lit.flights].map((id) => run.flights.find((f) => f.id === id)!.type));

@@ -1,14 +1,14 @@
-// The space–time diagram in sentences: for those who do not see it, and for the line that says what is pointed at. Says what the picture says.
+// Describes the space-time diagram in text, for screen readers and the hover status line.
 import { formatSpan, joinWords, plural } from '../../../base/words.ts';
 import { formatTime, nameOf, type Micros } from '../../../base/units.ts';
 import { termsOf, type Terms } from '../../sim/terms.ts';
 import type { Because } from './causes.ts';
 import type { PastEvent, PastFlight, PastSync, SpaceTime, Stretch } from './model.ts';
 
-/** Messages, syncs and happenings told one by one. */
+/** Maximum number of messages, syncs or events listed individually. */
 const MAX_TOLD = 40;
 
-/** `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
+/** Describes a message, such as `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
 export function sayFlight(f: PastFlight): string {
   const what = `${nameOf(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${nameOf(f.to)}`;
   const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
@@ -45,7 +45,7 @@ export const saySync = (s: PastSync): string => {
   return `n${s.node} synced ${rows} from ${formatTime(s.began)} to ${formatTime(s.endsAt)} ms${held}.`;
 };
 
-/** In a few words, until its sentence has come: `n2 at 412.611 ms`. */
+/** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
 export function sayEventBriefly(e: PastEvent, t: Terms): string {
   const marks = (e.marks ?? []).map((m) => m.text);
   const learned = (e.learned ?? []).map((l) => t(`slot ${l.slot} ${l.applied ? 'applied' : 'known chosen'}`));
@@ -53,7 +53,7 @@ export function sayEventBriefly(e: PastEvent, t: Terms): string {
   return `${who} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${joinWords([...marks, ...learned])}`}.`;
 }
 
-/** How far back it leads. '' where nothing caused it. */
+/** Summarizes an event's causal past. Returns '' if it has no causes. */
 export function sayBecause({ events, flights, earlier }: Pick<Because, 'events' | 'flights' | 'earlier'>): string {
   const others = events.size - 1;
   if (others < 1 && earlier.length === 0) return '';
@@ -62,7 +62,7 @@ export function sayBecause({ events, flights, earlier }: Pick<Because, 'events' 
   return others < 1 ? 'What it follows from lies before what is drawn.' : `It follows from ${plural(others, 'event')}${through}${before}.`;
 }
 
-/** What is not drawn, and why; '' where all is. */
+/** Explains which part of the range was truncated. Returns '' if none was. */
 export function sayLeftOut({ leftOut, from, to }: Pick<SpaceTime, 'leftOut' | 'from' | 'to'>): string {
   if (!leftOut.earlier && !leftOut.later) return '';
   const parts = [...(leftOut.earlier ? [`before ${formatTime(from)}`] : []), ...(leftOut.later ? [`after ${formatTime(to)}`] : [])];
@@ -77,7 +77,7 @@ export interface StretchInWords {
   readonly syncs: readonly string[];
 }
 
-/** What there is to see from `from` to `to`. */
+/** Describes the diagram between `from` and `to`. */
 export function sayStretch(s: SpaceTime, from: Micros, to: Micros, heartbeats: boolean, t: Terms = termsOf()): StretchInWords {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
@@ -104,7 +104,7 @@ function told(sentences: readonly string[]): readonly string[] {
   return left <= 0 ? sentences : [`${plural(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_TOLD)];
 }
 
-/** `n2: follows n1; crashed from 402.000 ms; …` */
+/** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
 function sayNode(stretches: readonly Stretch[], node: number): string {
   const said: string[] = [];
   for (const s of stretches) {

@@ -1,4 +1,4 @@
-// What a bookmark says, while its moment is shown: large enough to be read from the last row where the page is presented.
+// Shows a bookmark while the playhead is at its event. In presenter mode, the text is large enough for a lecture hall.
 import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/about.ts';
@@ -21,7 +21,7 @@ export function BookmarkCard() {
 
 interface CardProps {
   readonly bookmark: BookmarkFrame;
-  /** From 0. */
+  /** Zero-based index among the branch's bookmarks. */
   readonly place: number;
   readonly of: number;
   readonly readOnly: boolean;
@@ -68,7 +68,7 @@ function Card({ bookmark, place, of, readOnly }: CardProps) {
   );
 }
 
-/** Whoever reads alone presses an answer, or the button of an open question, and is told the right one. */
+/** Self-study question: choosing an answer, or clicking the button of an open question, reveals the correct answer. */
 function Question({ question: { ask, answers, why } }: { readonly question: BookmarkQuestion }) {
   const [chosen, setChosen] = useState<number | null>(null);
   const told = chosen !== null;

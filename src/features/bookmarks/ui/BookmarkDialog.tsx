@@ -1,4 +1,4 @@
-// The words of one bookmark. It is there already, and what is typed is kept as it is typed: closing the dialog loses nothing.
+// Edits an existing bookmark. Changes are autosaved, so closing the dialog loses nothing.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useState } from 'react';

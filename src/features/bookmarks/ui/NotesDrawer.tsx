@@ -1,4 +1,4 @@
-// What is written about the run: its title, who made it, notes; and its bookmarks. All of it is kept with the run and saved with it.
+// Drawer for a run's title, author, notes and bookmarks, which are all stored and exported with the run.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { Bookmark, BookmarkPlus, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
@@ -22,7 +22,7 @@ export function NotesDrawer() {
   if (run === null) return null;
   return (
     <>
-      {/* By session: another run's words never land in this one. */}
+      {/* Keyed by session, so that unsaved text from one run never ends up in another. */}
       <About key={run.session} run={run} />
       {earlier !== null && (
         <Section title="An earlier engine">
@@ -124,7 +124,7 @@ interface ListProps {
   readonly bookmarks: readonly BookmarkFrame[];
   readonly readOnly: boolean;
   readonly label: string;
-  /** Of branches, where they are to be named. */
+  /** Branch names by ID. If given, each bookmark shows its branch. */
   readonly names?: ReadonlyMap<number, string>;
 }
 

@@ -1,4 +1,4 @@
-// The question of a bookmark: what is asked, the answers to choose from, which of them are right, and why.
+// Form fields for a bookmark's question: the prompt, the possible answers, which are correct, and the explanation.
 import { useState } from 'react';
 import { MessageCircleQuestionMark, Plus, X } from 'lucide-react';
 import { ABOUT_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/about.ts';
@@ -16,7 +16,7 @@ const EMPTY: BookmarkAnswer = { text: '', right: false };
 const NEW: BookmarkQuestion = { ask: '', answers: [EMPTY, EMPTY], why: '' };
 
 export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
-  // A question that has just been begun is written into at once; one that was there leaves the focus where it is.
+  // Autofocus only a newly added question.
   const [began, setBegan] = useState(false);
   if (question === null)
     return (

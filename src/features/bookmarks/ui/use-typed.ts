@@ -1,9 +1,11 @@
-// Words that are kept as they are typed: a little after the last key, when the field is left, and when it goes from the page.
 import { useCallback, useEffect, useRef } from 'react';
 
 const AFTER_LAST_KEY_MILLIS = 400;
 
-/** Call with every change of what was typed; returns what keeps it at once. `keep` must do nothing where nothing differs. */
+/**
+ * Saves `typed` with a debounce, and also on unmount and when the page is hidden. Returns a function that saves immediately. `save` must be
+ * a no-op if nothing changed.
+ */
 export function useTyped<T>(typed: T, keep: (typed: T) => void): () => void {
   const latest = useRef({ typed, keep });
   useEffect(() => {

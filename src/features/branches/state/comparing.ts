@@ -1,4 +1,4 @@
-// The comparison of two branches: what was asked for, how far the engine is with it, what it found. Replaced whole; one at a time.
+// State of the current branch comparison. Only one runs at a time, and each update replaces the whole state.
 import { create } from 'zustand';
 import type { Comparison } from '../../../runtime/host/protocol.ts';
 import { engine } from '../../../ui/state/engine.ts';
@@ -13,7 +13,7 @@ export const useComparing = create<Comparing>()(() => ({ state: 'idle' }));
 
 const set = (next: Comparing): void => useComparing.setState(next, true);
 
-/** Which comparison is the latest: what comes of an older one is not shown. */
+/** Identifies the latest comparison, so that stale results are ignored. */
 const latest = { turn: 0 };
 
 export async function compareBranches(first: number, second: number): Promise<void> {
@@ -27,14 +27,13 @@ export async function compareBranches(first: number, second: number): Promise<vo
   }
 }
 
-/** Ends one that is under way, and forgets what was found. */
+/** Cancels any running comparison and clears the result. */
 export function stopComparing(): void {
   latest.turn++;
   if (useComparing.getState().state === 'working') void engine.request('stop-comparing').catch(() => undefined);
   set({ state: 'idle' });
 }
 
-/** How far the engine is. */
 export function comparingGoesOn(done: number, total: number): void {
   if (useComparing.getState().state === 'working') set({ state: 'working', done, total });
 }

@@ -1,4 +1,4 @@
-// What can be done with the branch that is chosen in the tree. What cannot be done now says why, in its tooltip.
+// Action buttons for the branch selected in the tree. A disabled action gives the reason in its tooltip.
 import { useState } from 'react';
 import { CornerDownLeft, GitCompareArrows, Pencil, Trash2, type LucideIcon } from 'lucide-react';
 import { compareBranches } from '../state/comparing.ts';

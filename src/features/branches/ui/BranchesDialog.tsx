@@ -1,4 +1,4 @@
-// All branches of the run: the tree, what can be done with the one that is chosen, and two of them compared.
+// Dialog with the run's branch tree, actions on the selected branch, and a comparison of two branches.
 import { useEffect, useState } from 'react';
 import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
@@ -33,7 +33,7 @@ function Tree() {
   const [wanted, setWanted] = useState<number | null>(null);
   const [renaming, setRenaming] = useState(false);
   const rows = layoutTree(branches);
-  // One that was removed gives way to the one that is shown.
+  // Fall back to the current branch if the selected branch was deleted.
   const chosen = branches.find((b) => b.id === wanted) ?? branches.find((b) => b.current) ?? branches[0];
   if (chosen === undefined) return null;
   const acts = actsOn(chosen, branches, readOnly, () => setRenaming(true));
@@ -64,7 +64,7 @@ function Tree() {
   );
 }
 
-/** What can be done with a branch, with its key in the tree; `not`: why not, or null. */
+/** An action on a branch. `key` is its shortcut in the tree. `disabledReason` is null if the action is available. */
 export interface BranchAct {
   readonly name: 'go' | 'rename' | 'compare' | 'remove';
   readonly key: string;

@@ -1,4 +1,4 @@
-// Two branches side by side: the run that both have, where they part and by what, the first thing that follows, and what has come of each.
+// Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { showOn } from '../../../ui/state/actions.ts';
@@ -131,7 +131,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
   );
 }
 
-/** The stage shows it, so the dialog goes out of the way. */
+/** Closes the dialog so that the event is visible on the stage. */
 function show(branch: number, event: number): void {
   closeDialog();
   void showOn(branch, event);

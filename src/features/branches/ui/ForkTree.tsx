@@ -1,5 +1,5 @@
-// The fork tree drawn: a row for each branch, its line from where it leaves to where it ends, by time; and in words what was done differently.
-// Arrow keys walk it, Enter goes to a branch.
+// Draws the branch tree: one row per branch, with a line from its fork time to its tip and a summary of its actions. Arrow keys navigate,
+// and Enter switches to a branch.
 import { useEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { OctagonAlert } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -11,11 +11,11 @@ import { sayPlace, stepIn, type TreeRow } from './tree.ts';
 
 interface ForkTreeProps {
   readonly rows: readonly TreeRow[];
-  /** The branch that keys and buttons mean. */
+  /** ID of the selected branch. */
   readonly chosen: number;
   readonly renaming: boolean;
   readonly onChoose: (branch: number) => void;
-  /** Keys that the buttons below have as well. */
+  /** Handles the shortcuts of the action buttons. Returns whether the key was handled. */
   readonly onKey: (key: string) => boolean;
   readonly onRenamed: (name: string | null) => void;
 }
@@ -101,7 +101,7 @@ function Name({ row: { branch } }: { readonly row: TreeRow }) {
   );
 }
 
-/** Opened by a key, it is walked by keys at once: after the dialog has taken the focus for itself. */
+/** Focuses the selected row one frame after mounting, once the dialog has set its own initial focus. */
 function useFocusAtFirst(): RefObject<HTMLDivElement | null> {
   const tree = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -111,7 +111,7 @@ function useFocusAtFirst(): RefObject<HTMLDivElement | null> {
   return tree;
 }
 
-/** Keys that walk take the focus along; a tree that has just been opened does not take it. */
+/** Scrolls the selected row into view, and focuses it only if focus is already inside the tree. */
 function useFocusWhen(chosen: boolean): RefObject<HTMLDivElement | null> {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -123,7 +123,7 @@ function useFocusWhen(chosen: boolean): RefObject<HTMLDivElement | null> {
   return element;
 }
 
-/** In percent across and rows down, so that nothing needs to be measured. */
+/** Positions use percentages and row heights, so no DOM measurement is needed. */
 const across = (part: number): string => `${2 + part * 94}%`;
 const down = (row: number): string => `calc((${row} + 0.5) * var(--tree-row))`;
 

@@ -1,5 +1,4 @@
-// What has come of two branches, in numbers side by side; what differs is marked, in more than colour. When both were at the same time, or each
-// at its own end.
+// Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useState } from 'react';
@@ -70,7 +69,7 @@ export function Outcomes({ comparison }: { readonly comparison: Comparison }) {
   );
 }
 
-/** Every fact of both, by the same words. */
+/** Builds one table row per outcome field, formatted the same way for both branches. */
 export function outcomeRows(a: Outcome, b: Outcome, t: Terms = termsOf()): OutcomeRow[] {
   const row = (what: string, of: (o: Outcome) => string): OutcomeRow => ({ what, sides: [of(a), of(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);

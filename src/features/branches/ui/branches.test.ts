@@ -1,4 +1,3 @@
-// The fork tree as rows, where keys lead in it, and what has come of two branches in words.
 import { describe, expect, it } from 'vitest';
 import type { BranchFrame, Outcome } from '../../../runtime/host/protocol.ts';
 import { outcomeRows } from './Outcomes.tsx';
@@ -9,7 +8,7 @@ const branch = (id: number, parent: number | null, forkAt: number, tipAt: number
   ...{ forkEvent: forkAt / 1000, tipEvent: tipAt / 1000 },
 });
 
-/** 1 ─┬─ 2 ── 4 · └─ 3, of which 3 leaves later. */
+/** Branches 2 and 3 fork from 1 (3 later), and 4 forks from 2. */
 const BRANCHES = [
   branch(1, null, 0, 100_000),
   branch(2, 1, 20_000, 50_000),
@@ -17,9 +16,9 @@ const BRANCHES = [
   branch(4, 2, 30_000, 40_000),
 ];
 
-describe('the tree', () => {
+describe('branch tree', () => {
   const rows = layoutTree(BRANCHES);
-  it('has parents above their children, the one that leaves last first', () => {
+  it('puts parents above children, with the latest fork first', () => {
     expect(rows.map((r) => [r.branch.id, r.depth, r.parentRow])).toEqual([
       [1, 0, null],
       [3, 1, 0],
@@ -33,11 +32,11 @@ describe('the tree', () => {
       [0.15, 0.2],
     ]);
   });
-  it('draws no line across another: below a stem stands nothing that begins before it', () => {
+  it('has no crossing lines: no row between a branch and its parent starts earlier', () => {
     for (const { row, parentRow, from } of rows)
       for (const between of rows.slice((parentRow ?? row) + 1, row)) expect(between.from).toBeGreaterThanOrEqual(from);
   });
-  it('is walked by arrows', () => {
+  it('supports arrow key navigation', () => {
     const led = (from: number, key: string): number | undefined => stepIn(rows, from, key)?.branch.id;
     expect([led(0, 'ArrowDown'), led(1, 'ArrowUp'), led(0, 'ArrowRight'), led(3, 'ArrowLeft')]).toEqual([3, 1, 3, 2]);
     expect([led(0, 'ArrowUp'), led(0, 'ArrowLeft'), led(3, 'ArrowRight'), led(3, 'ArrowDown'), led(1, 'x')]).toEqual(
@@ -45,7 +44,7 @@ describe('the tree', () => {
     );
     expect([led(1, 'Home'), led(1, 'End')]).toEqual([1, 4]);
   });
-  it('says of a branch where it begins and ends, what goes with it, and with what it is compared', () => {
+  it("gives a branch's range, descendant count and default comparison target", () => {
     expect(sayPlace(rows[2]!, rows)).toBe('From event 20 of “b1” to 50: 20.000 to 50.000 ms.');
     expect(sayPlace(rows[0]!, rows)).toBe('From the beginning to 100.000 ms: 100 events.');
     expect([countWithin(BRANCHES, 1), countWithin(BRANCHES, 2), countWithin(BRANCHES, 4)]).toEqual([3, 1, 0]);
@@ -58,7 +57,7 @@ describe('outcomes', () => {
     ...{ event: 10, at: 1000, leader: null, chosen: 0, acknowledged: 2, elections: 1, messages: 9, violation: '' },
     nodes: [{ node: 1, status: 'up', promised: '1.n1', applied: 4, digest: '00ab' }],
   };
-  it('stand side by side in the same words', () => {
+  it('are formatted the same way for both branches', () => {
     const other: Outcome = {
       ...outcome,
       leader: { node: 2, ballot: '2.n2' },

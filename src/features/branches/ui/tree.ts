@@ -1,4 +1,4 @@
-// The fork tree as rows: parents above their children, of which the one that leaves last stands first, so that no line crosses another.
+// Lays out the branch tree as rows. Parents precede children, and later forks come first so that no lines cross.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
@@ -8,9 +8,9 @@ export interface TreeRow {
   readonly branch: BranchFrame;
   readonly depth: number;
   readonly row: number;
-  /** The row of the branch that it leaves; null for the first. */
+  /** Row of the parent branch, or null for the root. */
   readonly parentRow: number | null;
-  /** Where it leaves and where it ends, as parts of the longest run’s time. */
+  /** Fork time and tip time, as fractions of the longest branch's duration. */
   readonly from: number;
   readonly to: number;
 }
@@ -28,7 +28,7 @@ export function layoutTree(branches: readonly BranchFrame[]): readonly TreeRow[]
   return rows;
 }
 
-/** Where an arrow key leads from a row: up, down, to the parent, to the first that leaves from it. Null: nowhere. */
+/** Returns the row that a navigation key moves to, or null. Left moves to the parent and Right to the first child. */
 export function stepIn(rows: readonly TreeRow[], from: number, key: string): TreeRow | null {
   const here = rows[from];
   if (here === undefined) return rows[0] ?? null;
@@ -41,7 +41,7 @@ export function stepIn(rows: readonly TreeRow[], from: number, key: string): Tre
   return null;
 }
 
-/** `From event 75 of “First run” to 190: 181.564 to 767.815 ms.` */
+/** Example: `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
 export function sayPlace({ branch, parentRow }: TreeRow, rows: readonly TreeRow[]): string {
   const { forkEvent, forkAt, tipEvent, tipAt } = branch;
   if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${plural(tipEvent, 'event')}.`;
@@ -49,12 +49,12 @@ export function sayPlace({ branch, parentRow }: TreeRow, rows: readonly TreeRow[
   return `${from} to ${formatCount(tipEvent)}: ${formatTime(forkAt)} to ${formatTime(tipAt)} ms.`;
 }
 
-/** How many branches go with it when it is removed, itself not counted. */
+/** Counts the descendants of a branch, which are deleted with it. */
 export function countWithin(branches: readonly BranchFrame[], id: number): number {
   return branches.filter((b) => b.parent === id).reduce((sum, b) => sum + 1 + countWithin(branches, b.id), 0);
 }
 
-/** With which branch one is compared at first: the one shown; for that one, the one that it left, or else any. */
+/** Returns the default branch to compare with: the current branch, else the parent, else any other branch. */
 export function comparedWith(branches: readonly BranchFrame[], id: number): number | null {
   const shown = branches.find((b) => b.current);
   if (shown !== undefined && shown.id !== id) return shown.id;

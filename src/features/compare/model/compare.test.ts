@@ -1,4 +1,4 @@
-// The comparisons against figures worked out by hand, and against the Omni-Paxos paper.
+// Checks the comparisons against hand-calculated values and the Omni-Paxos paper.
 import { describe, expect, it } from 'vitest';
 import { drain } from '../../../core/history/searching.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
@@ -25,7 +25,7 @@ describe.each(CONTENDERS)('$name', ({ settings }) => {
     [152.5, 86, 1].forEach((toLeader, i) => expect(steady.latencyMicros[i]! / 1000).toBeCloseTo(toLeader + 87, 0));
   });
 
-  it('a measured run opens as the same run', () => {
+  it('the scenario of a measured run reproduces that run', () => {
     const trial = new Trial({ ...standardComparison('leader').cluster, ...settings });
     trial.apply({ kind: 'crash', node: trial.warmUp() });
     trial.run(5);
@@ -36,7 +36,7 @@ describe.each(CONTENDERS)('$name', ({ settings }) => {
     expect(timeline.live.world.digest()).toBe(trial.world.digest());
   });
 
-  it('has a new leader within four time-outs of a crash, and answers after that', () => {
+  it('elects a leader within four timeouts of a crash and then replies to clients', () => {
     const { electionMicros, downMicros } = measureFailover({ ...DEFAULT_CONFIG, ...settings }, '');
     expect(electionMicros).toBeGreaterThan(2 * DEFAULT_CONFIG.delayMicros);
     expect(electionMicros).toBeLessThan(4 * DEFAULT_CONFIG.electionTimeoutMicros);
@@ -44,7 +44,7 @@ describe.each(CONTENDERS)('$name', ({ settings }) => {
   });
 });
 
-describe('the leader in the middle', () => {
+describe('leader placement', () => {
   const line = { regions: 'site-a,site-b,site-c', roundTrips: 'site-a:site-b:40ms,site-b:site-c:40ms,site-a:site-c:80ms' };
 
   it.each<[Partial<Config>, RegExp]>([
@@ -61,17 +61,17 @@ describe('the leader in the middle', () => {
     ],
     [{ ...line, nodes: 5, regions: 'site-a,site-a,site-a,site-b,site-c' }, /^No\..*slower than in Site A/],
     [{ regions: 'west-us,east-us' }, /^No single region is the middle\. A leader commits fastest in West US/],
-  ])('has an answer that follows the figures %#', (change, answer) => {
+  ])('derives the answer from the measurements %#', (change, answer) => {
     expect(reportOf('leader', change).answer).toMatch(answer);
   });
 
-  it('says why nothing can be measured', () => {
+  it('explains why a cluster cannot be measured', () => {
     expect(() => reportOf('leader', { regions: 'west-us' })).toThrow('All nodes are in one place');
     expect(() => reportOf('costs', { nodes: 2 })).toThrow('at least 3');
   });
 });
 
-it('partial connectivity: who recovers, and each difference from the paper has its reason [RE4] [RE6] [RE8]', () => {
+it('partial connectivity: reports which protocols recover and explains each difference from the paper [RE4] [RE6] [RE8]', () => {
   const { tables, notes } = reportOf('outages');
   expect(tables[0]!.rows.map((row) => row.map((cell) => cell.text).join(' | '))).toEqual([
     'Multi-Paxos | Stable | Stable | Leaders keep changing',

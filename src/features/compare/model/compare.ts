@@ -1,4 +1,4 @@
-// Measures a comparison. Virtual time only, so the report is the same on every machine.
+// Comparisons use only virtual time, so a report is the same on every machine.
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import { plural } from '../../../base/words.ts';
 import type { Comparison, Report } from './comparison.ts';

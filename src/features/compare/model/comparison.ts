@@ -1,4 +1,4 @@
-// What a comparison of protocols asks, and the form of its answer. The page and `npm run measure` show the same reports.
+// Request and report types for protocol comparisons. The page and `npm run measure` show the same reports.
 import type { Micros } from '../../../base/units.ts';
 import { DEFAULT_CONFIG, type Config, type FieldName } from '../../../core/sim/config.ts';
 import { deployedIn, DEPLOYMENTS, longerTimeouts } from '../../../core/sim/deployments.ts';
@@ -12,11 +12,11 @@ export const MAX_SEEDS = 100;
 export interface Comparison {
   readonly topic: Topic;
   readonly cluster: Config;
-  /** Each case runs with the seeds from 1 to this. */
+  /** Each case runs with seeds 1 through this number. */
   readonly seeds: number;
 }
 
-/** What a comparison takes from a run. Load, faults and the protocol's options are the comparison's own. */
+/** The settings that a comparison copies from a run. It sets load, faults and protocol options itself. */
 const CLUSTER_FIELDS = [
   'nodes',
   'regions',
@@ -31,7 +31,7 @@ const CLUSTER_FIELDS = [
   'clientTimeoutMicros',
 ] as const satisfies readonly FieldName[];
 
-/** With time-outs that are long enough for a stable leader. */
+/** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. */
 export function clusterOf(run: Partial<Config>): Config {
   const cluster = { ...DEFAULT_CONFIG, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? DEFAULT_CONFIG[f]])) };
   return { ...cluster, ...longerTimeouts(cluster) };
@@ -53,7 +53,7 @@ export const BLE: Contender = { name: 'Multi-Paxos with BLE', settings: { protoc
 export const RAFT: Contender = { name: 'Raft', settings: { protocol: 'raft' } };
 export const CONTENDERS: readonly Contender[] = [MULTI_PAXOS, BLE, RAFT];
 
-/** One of the runs behind a figure, as a scenario. `at`: where measuring began. */
+/** One of the runs behind a measurement, as a scenario. `at` is the time at which measuring began. */
 export interface MeasuredRun {
   readonly title: string;
   readonly scenario: string;
@@ -62,7 +62,7 @@ export interface MeasuredRun {
 
 export interface Cell {
   readonly text: string;
-  /** Smaller lines under it. */
+  /** Secondary lines shown below the text. */
   readonly details?: readonly string[];
   readonly tone?: 'good' | 'mixed' | 'bad' | undefined;
   readonly run?: MeasuredRun;
@@ -71,15 +71,15 @@ export interface Cell {
 export interface Table {
   readonly title: string;
   readonly head: readonly string[];
-  /** The first cell of a row names it. */
+  /** The first cell of each row is its label. */
   readonly rows: readonly (readonly Cell[])[];
 }
 
 export interface Report {
   readonly question: string;
-  /** Made from the figures. */
+  /** A conclusion generated from the measurements. */
   readonly answer: string;
   readonly tables: readonly Table[];
-  /** How it was measured, and how to read it. */
+  /** Notes on the method and on how to read the results. */
   readonly notes: readonly string[];
 }

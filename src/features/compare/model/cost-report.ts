@@ -1,4 +1,4 @@
-// What each protocol costs under a stable leader, and when the leader crashes.
+// Measures the cost of each protocol under a stable leader and during a leader failover.
 import { formatSpan, joinWords } from '../../../base/words.ts';
 import { CONTENDERS, type Cell, type Comparison, type Report } from './comparison.ts';
 import { FAILOVER_CLIENTS, measureFailover, type Failover } from './failover.ts';

@@ -1,16 +1,16 @@
-// What follows when the leader crashes under load.
+// Measures recovery from a leader crash under load.
 import type { Micros, Slot } from '../../../base/units.ts';
 import type { Config } from '../../../core/sim/config.ts';
 import type { MeasuredRun } from './comparison.ts';
 import { noStableLeader, Trial } from './trial.ts';
 
 export interface Failover {
-  /** From the crash until another node leads, and until a client has an answer after that. */
+  /** Time from the crash until a new leader is elected (`electionMicros`), and until the first client reply after that (`downMicros`). */
   readonly electionMicros: Micros;
   readonly downMicros: Micros;
-  /** Entries of the old leader that the new one proposed again (Multi-Paxos), or copied to a follower that lacked them (Raft). */
+  /** Number of the old leader's entries that the new leader proposed again (Multi-Paxos) or copied to a follower (Raft). */
   readonly repaired: number;
-  /** In gaps (Multi-Paxos), or at the start of the term (Raft). */
+  /** Number of no-ops that fill gaps (Multi-Paxos) or start the term (Raft). */
   readonly noOps: number;
   readonly run: MeasuredRun;
 }

@@ -1,4 +1,4 @@
-// Does a cluster commit faster with the leader in the middle? Measured with the leader in each region.
+// Measures commit latency with the leader in each region, to show whether a central leader is faster.
 import type { Micros } from '../../../base/units.ts';
 import { formatSpan, joinWords } from '../../../base/words.ts';
 import { CLOUD_SOURCE, isCloudRegion } from '../../../core/sim/cloud-regions.ts';
@@ -9,7 +9,7 @@ import { BLE_NOTE, latencyHead, sayCluster, saySeeds } from './setup-notes.ts';
 import { clientRegionsOf, measureSteady } from './steady.ts';
 import { forSeeds, meanOf, Unmeasurable, type Measuring } from './trial.ts';
 
-/** The figures with the leader in one region. */
+/** The measurements with the leader in one region. */
 interface Place {
   readonly name: string;
   readonly isMiddle: boolean;
@@ -19,7 +19,7 @@ interface Place {
   readonly run: MeasuredRun;
 }
 
-/** Times that differ by less count as equal. */
+/** Times that differ by less than this percentage count as equal. */
 const TIE_PERCENT = 3;
 const isFaster = (a: Micros, b: Micros): boolean => a * (100 + TIE_PERCENT) < b * 100;
 

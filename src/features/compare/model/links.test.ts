@@ -1,4 +1,3 @@
-// A link gives back the question that it was made from; a damaged one is refused with a sentence.
 import { expect, it } from 'vitest';
 import { ok } from '../../../base/result.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
@@ -18,7 +17,7 @@ import {
 
 const params = (fragment: string): URLSearchParams => new URLSearchParams(fragment);
 
-it('carries a comparison', () => {
+it('round-trips a comparison', () => {
   const own: Comparison = {
     topic: 'leader',
     seeds: 3,
@@ -28,7 +27,7 @@ it('carries a comparison', () => {
     expect(readComparison(params(comparisonFragment(asked)))).toEqual(ok(asked));
 });
 
-it('carries a sweep of any setting', () => {
+it('round-trips a sweep of any setting', () => {
   const base = { ...DEFAULT_CONFIG, protocol: 'raft', lossPpm: 15_000, switches: ['any-log'] } as const;
   for (const field of VARIED) {
     const sweep: Sweep = { base, field, values: usualValues(field, base), warmUpMicros: 0, spanMicros: 1_500_000 };
@@ -36,7 +35,7 @@ it('carries a sweep of any setting', () => {
   }
 });
 
-it('carries an exploration', () => {
+it('round-trips an exploration', () => {
   for (const asked of [
     { faults: NO_FAULTS, condition: '' },
     { faults: { ...NO_FAULTS, crashes: 2, timers: 1 }, condition: 'chosen 1 x=a&b+#' },
@@ -52,11 +51,11 @@ it.each([
   [readSweep, 'measure=constructor&values=1', 'cannot be varied'],
   [readSweep, 'measure=window&values=1&warm-up=1s&span=9999s', 'span=9999s'],
   [readExploration, 'explore=crashes:99', 'counts up to 15'],
-])('refuses a damaged link %#', (read, fragment, says) => {
+])('rejects a malformed link %#', (read, fragment, says) => {
   expect(read(params(fragment))).toEqual({ ok: false, error: expect.stringContaining(says) as string });
 });
 
-it('warns of another engine', () => {
+it('warns about a link from a different engine version', () => {
   expect(otherEngine(params(comparisonFragment(standardComparison('costs'))))).toBeNull();
   expect(otherEngine(params('engine=99'))).toContain('engine 99');
 });

@@ -1,4 +1,5 @@
-// Comparisons, sweeps and explorations as fragments of an address. A fragment holds the question, not the figures: whoever opens it measures again.
+// Encodes comparisons, sweeps and explorations as URL fragments. A fragment contains only the parameters, so opening it repeats the
+// measurement.
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import { FAULTS, MOST_OF_A_FAULT, NO_FAULTS, type Fault } from '../../../core/search/bounds.ts';
 import { printMicros, readMicros } from '../../../core/scenario/words.ts';
@@ -9,12 +10,12 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { changedFields, printChange, readChange } from '../../what-if/model/change.ts';
 import { clusterOf, DEFAULT_SEEDS, MAX_SEEDS, standardComparison, TOPICS, type Comparison } from './comparison.ts';
 
-/** The parts of a fragment, as `URLSearchParams` gives them. */
+/** The subset of `URLSearchParams` that the parsers need. */
 export interface Params {
   get(name: string): string | null;
 }
 
-// What needs no escape in a fragment stays readable.
+// Leaves characters that are legal in a fragment unescaped, for readability.
 const escaped = (text: string): string =>
   encodeURIComponent(text)
     .replace(/%2C|%3A|%3D/g, decodeURIComponent)
@@ -28,10 +29,10 @@ const fragmentOf = (parts: Readonly<Record<string, string | number>>): string =>
 const unfit = <T>(params: Params, name: string, expected: string): Result<T> =>
   refuse(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
 
-/** For a file, which does not know where Synod is served. */
+/** Instructions for an exported file, which cannot know the URL at which Synod is served. */
 export const sayHowToRepeat = (fragment: string): string => `To measure it again, add this to the address of Synod: \`#${fragment}\``;
 
-/** A warning where the link was made by another engine, or null. */
+/** Returns a warning if the link was created with a different engine version, otherwise null. */
 export function otherEngine(params: Params): string | null {
   const engine = Number(params.get('engine')) || ENGINE_VERSION;
   return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
@@ -68,7 +69,7 @@ export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }:
     values: values.join(),
     'warm-up': printMicros(warmUpMicros),
     span: printMicros(spanMicros),
-    // A sweep's clusters are new: nodes that the run added later are not in them.
+    // A sweep starts new clusters, which do not include nodes that the run added later.
     with: printSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
   });
 
@@ -100,7 +101,7 @@ export interface Exploration {
   readonly condition: string;
 }
 
-/** It follows the run and the moment in a link. */
+/** In a link, this fragment follows the part that identifies the run and the point in it. */
 export const explorationFragment = ({ faults, condition }: Exploration): string =>
   fragmentOf({ explore: FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none', condition });
 

@@ -1,4 +1,4 @@
-// A report as Markdown: what the page saves and `npm run measure` prints.
+// Formats a report as Markdown, for the page's download and for `npm run measure`.
 import type { Cell, Comparison, Report, Table } from './comparison.ts';
 import { comparisonFragment, sayHowToRepeat } from './links.ts';
 

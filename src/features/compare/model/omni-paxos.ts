@@ -1,26 +1,26 @@
-// What the Omni-Paxos paper claims for each protocol and scenario. Nothing here is measured by Synod.
+// The results that the Omni-Paxos paper reports for each protocol and scenario. None of these are measured by Synod.
 import { BLE, MULTI_PAXOS, RAFT, type Contender } from './comparison.ts';
 import type { Scenario } from './outage.ts';
 
 export const PAPER_SOURCE =
   'The paper: Ng, Haridi and Carbone, “Omni-Paxos: Breaking the Barriers of Partial Connectivity”, EuroSys 2023. Its Table 1 is taken from the authors’ site, omnipaxos.com. Its down-times are from their plot data (haraldng/omnipaxos-artifacts on GitHub; T = 500 ms, one minute).';
 
-/** The election time-out at which the authors measured `downMillis`. */
+/** The election timeout at which the authors measured `downMillis`. */
 export const PAPER_TIMEOUT_MILLIS = 500;
 
 export interface Claim {
-  /** Table 1: stable progress, or unavailable. */
+  /** From Table 1: true for stable progress, false for unavailable. */
   readonly stable: boolean;
   readonly downMillis?: number;
-  /** Shown only where Synod's result is another. */
+  /** An explanation, shown only if Synod's result differs. */
   readonly whyOther?: string;
 }
 
 export interface Variant {
   readonly contender: Contender;
-  /** Pre-vote and check-quorum. */
+  /** Whether pre-vote and check-quorum are enabled. */
   readonly guards: boolean;
-  /** Null: the paper has no such row. */
+  /** Null if the paper does not cover this variant. */
   readonly claims: Readonly<Record<Scenario, Claim>> | null;
 }
 

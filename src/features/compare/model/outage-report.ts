@@ -1,4 +1,4 @@
-// Which protocol recovers from which partial-connectivity scenario, beside the claims of the Omni-Paxos paper.
+// Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
 import { formatSpan, joinWords, plural } from '../../../base/words.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Cell, Comparison, Report } from './comparison.ts';
@@ -13,7 +13,7 @@ const SHOWN: Readonly<Record<Outcome, Cell>> = {
   unavailable: { text: 'Unavailable', tone: 'bad' },
 };
 
-/** Always on the standard cluster: the scenarios fix the number of nodes. */
+/** Always uses the default cluster, because the scenarios determine the number of nodes. */
 export function* outageReport({ seeds }: Comparison): Measuring<Report> {
   const rows: Cell[][] = [];
   const survivors: string[] = [];

@@ -8,13 +8,16 @@ import { Trial } from './trial.ts';
 export const SCENARIOS = ['Quorum loss', 'Constrained election', 'Chain'] as const;
 export type Scenario = (typeof SCENARIOS)[number];
 
-/** In the second half of the outage: answers under one leader; answers, but new leaders too; no answers. */
+/**
+ * Outcome in the second half of the outage. `stable`: replies under one leader. `unstable`: replies, but also leader changes.
+ * `unavailable`: no replies.
+ */
 export const OUTCOMES = ['stable', 'unstable', 'unavailable'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
 export interface Outage {
   readonly outcome: Outcome;
-  /** The longest time without an answer, in election time-outs. */
+  /** The longest time without a reply, in election timeouts. */
   readonly downTimeouts: number;
   readonly leaders: number;
   readonly run: MeasuredRun;
@@ -31,14 +34,14 @@ const cutAmong = (nodes: readonly NodeId[]): readonly Input[] => nodes.flatMap((
 export function measureOutage(cluster: Config, scenario: Scenario, title: string): Outage {
   const nodes = scenario === 'Chain' ? 3 : 5;
   const timeout = cluster.electionTimeoutMicros;
-  // Clients give up on a node soon: the figure is to show the protocol's wait, not theirs.
+  // Use a short client timeout so that the result reflects the protocol's recovery time and not the clients'.
   const trial = new Trial({ ...cluster, nodes, clients: 2, clientTimeoutMicros: timeout >> 1 });
   const leader = trial.warmUp();
   const followers = initialMembers(nodes).filter((n) => n !== leader);
-  // Node numbers break ties between ballots, so the seeds take turns.
+  // Node IDs break ties between ballots, so rotate the hub with the seed.
   const hub = followers[cluster.seed % followers.length]!;
   if (scenario === 'Constrained election') {
-    // Long enough for the hub to miss entries, too short for its time-out.
+    // Long enough for the hub to miss entries, but shorter than its election timeout.
     trial.apply(...cutBoth(leader, hub));
     trial.run(0.5);
   }

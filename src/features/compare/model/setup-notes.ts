@@ -1,4 +1,4 @@
-// How a comparison was set up, in words.
+// Report text that describes a comparison's setup.
 import { formatSpan, joinWords } from '../../../base/words.ts';
 import { initialMembers, type Config } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOf } from '../../../core/sim/regions.ts';

@@ -1,4 +1,4 @@
-// What a command costs under a leader that stays: one client in each region that has clients.
+// Measures the cost of a command under a stable leader, with one client per client region.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { initialMembers, type Config } from '../../../core/sim/config.ts';
 import { classOf } from '../../../core/metrics/message-class.ts';
@@ -6,24 +6,24 @@ import { hasRegions, linkDelay, placementOf, regionOf } from '../../../core/sim/
 import type { MeasuredRun } from './comparison.ts';
 import { meanOf, noStableLeader, Trial } from './trial.ts';
 
-/** Means over the run. */
+/** Mean values over one run with a stable leader. */
 export interface Steady {
-  /** Between nodes, for each command: entries and their acknowledgements. */
+  /** Messages between nodes per command: entries and their acknowledgments. */
   readonly messages: number;
-  /** All other messages between nodes. */
+  /** Rate of all other messages between nodes. */
   readonly othersPerSecond: number;
-  /** At the leader, from proposing an entry to applying it. */
+  /** Time from proposing an entry to applying it, on the leader. */
   readonly commitMicros: Micros;
-  /** The same in round trips to the nearest majority. */
+  /** The commit time, in round trips to the nearest majority. */
   readonly roundTrips: number;
-  /** From request to answer, in the order of `clientRegionsOf`. */
+  /** Request-to-reply latency per region, in the order of `clientRegionsOf`. */
   readonly latencyMicros: readonly Micros[];
   readonly run: MeasuredRun;
 }
 
 const MEASURED_TIMEOUTS = 20;
 
-/** A world without regions has one, without a name. */
+/** The distinct client regions. A cluster without regions has one unnamed region. */
 export const clientRegionsOf = (cluster: Config): readonly string[] =>
   hasRegions(cluster) ? [...new Set(placementOf(cluster).clients)] : [''];
 

@@ -1,4 +1,4 @@
-// One measured run. It remembers what was done to it, so that it can be opened again as a scenario.
+// A single measured run. It records its inputs so that it can be opened as a scenario.
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
 import { printMicros } from '../../../core/scenario/words.ts';
@@ -8,10 +8,10 @@ import type { Input } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { MeasuredRun } from './comparison.ts';
 
-/** The settings allow no measurement; the message tells a person why. */
+/** Thrown when the settings make a measurement impossible. The message is shown to the user. */
 export class Unmeasurable extends Error {}
 
-/** Yields after each run. */
+/** A measurement that yields after each run. */
 export type Measuring<T> = Generator<void, T>;
 
 const MAX_EVENTS = 300_000;
@@ -19,19 +19,19 @@ const WARM_UP_TIMEOUTS = 8;
 
 export class Trial {
   readonly world: AnyWorld;
-  /** How far it has run. The world's last event may be earlier. */
+  /** Current virtual time, which may be later than the world's last event. */
   now: Micros = 0;
   private readonly lines: string[];
   private measuredFrom: Micros = 0;
 
-  /** Clients only write. Their think time follows the time-out, so that a fast network does not multiply the events. */
+  /** Clients only write. Their think time scales with the election timeout, so that a fast network does not inflate the event count. */
   constructor(cluster: Config) {
     const config = { ...cluster, checkpointEvery: 0, readPercent: 0, thinkMicros: Math.round(cluster.electionTimeoutMicros / 10) };
     this.world = makeAnyWorld({ config });
     this.lines = [printCluster(config)];
   }
 
-  /** Runs for so many election time-outs. */
+  /** Runs for the given number of election timeouts. */
   run(timeouts: number, see?: (record: AnyRecord) => void): void {
     const { world } = this;
     const span = Math.round(timeouts * world.config.electionTimeoutMicros);
@@ -51,9 +51,9 @@ export class Trial {
     }
   }
 
-  /** Runs until the cluster has settled; returns its leader. */
+  /** Runs until the cluster has a stable leader, and returns that leader. */
   warmUp(): NodeId {
-    // BLE works in rounds of one time-out. The seeds spread the fault that follows evenly over a round.
+    // BLE works in rounds of one timeout. Vary the warm-up by seed so that the following fault is spread evenly over a round.
     this.run(WARM_UP_TIMEOUTS + ((this.world.config.seed * 61) % 100) / 100);
     if (this.leader() === null) this.run(2 * WARM_UP_TIMEOUTS);
     const leader = this.leader();
@@ -67,7 +67,7 @@ export class Trial {
     return { title, scenario: [`title ${title}`, ...this.lines, ''].join('\n'), at: this.measuredFrom };
   }
 
-  /** Null unless exactly one node leads, the preferred one if there is one. */
+  /** Returns null unless there is exactly one leader and it matches the preferred leader, if one is set. */
   private leader(): NodeId | null {
     const { nodes, rules, config } = this.world;
     const [leader, rival] = nodes.filter((n) => rules.reign(n.node) > 0);

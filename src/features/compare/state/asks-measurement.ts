@@ -1,2 +1,2 @@
-// Whether an address asks for a comparison, a sweep or an exploration. Apart from `measurement-links.ts`, which is loaded only then.
+// Detects URLs that request a comparison, sweep or exploration. Separate from `measurement-links.ts` so that module can be loaded lazily.
 export const asksMeasurement = (address: string): boolean => /[#&](compare|measure|explore)=/.test(address);

@@ -1,4 +1,5 @@
-// Links that repeat a comparison, a sweep or an exploration: copied, and followed. Their form is in features/compare/model/links.ts.
+// Copies and opens links that reproduce a comparison, a sweep or an exploration. The link format is defined in
+// features/compare/model/links.ts.
 import type { Result } from '../../../base/result.ts';
 import { explorationFragment, otherEngine, readComparison, readExploration, readSweep, type Exploration } from '../model/links.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -13,7 +14,7 @@ import { startComparison } from './protocol-comparison.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { copyAddress } from '../../../ui/state/share.ts';
 
-/** `save`: the way out on a page that has no address to give away. */
+/** `save` is the fallback for a page that has no shareable URL. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
   copyAddress((page) => Promise.resolve({ ok: true, address: `${page}#${fragment}` }), {
     what: 'measurement',
@@ -28,7 +29,7 @@ export const copyExplorationLink = ({ trace, event, ask }: Explored): Promise<vo
     save: { label: 'Save the run as a file', run: () => download(`explored-from-event-${event}.synod.json`, trace) },
   });
 
-/** Begins what the address asks for. The run that it carries, if any, is open already. */
+/** Starts the measurement that the URL describes. Any run in the URL must already be open. */
 export function followMeasurementLink(address: string): void {
   const params = new URLSearchParams(address.slice(address.indexOf('#') + 1));
   const follow = <T>(read: Result<T>, begin: (asked: T) => void): void => {

@@ -1,4 +1,4 @@
-// The comparison of protocols as the page keeps it: what each tab asks, and its report. One is measured at a time, in the worker that measures.
+// State of the protocol comparison: the request and report of each tab. One comparison at a time runs in the measurement worker.
 import { create } from 'zustand';
 import { refuse, type Result } from '../../../base/result.ts';
 import { clusterOf, standardComparison, type Comparison, type Report, type Topic } from '../model/comparison.ts';
@@ -13,7 +13,7 @@ export type CompareTab = Topic | 'words';
 
 interface Asked {
   readonly comparison: Comparison;
-  /** Null: not measured yet. */
+  /** Null until the measurement has finished. */
   readonly report: Result<Report> | null;
 }
 
@@ -21,20 +21,20 @@ interface ComparisonState {
   readonly tab: CompareTab;
   readonly topics: Readonly<Partial<Record<Topic, Asked>>>;
   readonly measuring: Comparison | null;
-  /** Runs finished of the one that is being measured. */
+  /** Number of completed runs in the current measurement. */
   readonly runs: number;
-  /** The run's cluster when the leader's tab last looked at it, as text. */
+  /** Serialized cluster of the open run when the leader tab was last measured, used to detect changes. */
   readonly seenCluster: string;
 }
 
 export const useComparison = create<ComparisonState>()(() => ({ tab: 'leader', topics: {}, measuring: null, runs: 0, seenCluster: '' }));
 
-/** Seconds without a word: then the worker is taken for dead. */
+/** The worker is considered dead after this many seconds without a message. */
 const PATIENCE = 60;
 
 const job = new SideJob<ToMeasure, FromMeasure>(hear, (why) => finish(refuse(`The measurement failed: ${why}.`)), PATIENCE);
 
-/** The leader's question for the run shown, where that has regions. */
+/** Returns the leader comparison for the open run, if the run has regions. */
 function questionOfRun(): { readonly comparison: Comparison | null; readonly text: string } {
   const run = useRunState.getState().frame?.config;
   if (run === undefined || !hasRegions(run)) return { comparison: null, text: '' };
@@ -42,7 +42,7 @@ function questionOfRun(): { readonly comparison: Comparison | null; readonly tex
   return { comparison, text: comparisonFragment(comparison) };
 }
 
-/** Shows the tab, and measures what it still lacks. The leader's tab follows the run when that has new regions. */
+/** Selects a tab and measures its comparison if needed. The leader tab is measured again when the run's regions have changed. */
 export function showTab(tab: CompareTab): void {
   useComparison.setState({ tab });
   if (tab === 'words') return;
@@ -53,7 +53,7 @@ export function showTab(tab: CompareTab): void {
     startComparison(topics[tab]?.comparison ?? standardComparison(tab));
 }
 
-/** One that is under way ends. */
+/** Starts a comparison and cancels any comparison in progress. */
 export function startComparison(comparison: Comparison): void {
   const { topic } = comparison;
   useComparison.setState(({ topics, seenCluster }) => ({

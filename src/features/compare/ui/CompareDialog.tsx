@@ -1,4 +1,4 @@
-// Compare: the protocols measured on the spot, one question a tab, and the words that correspond.
+// Dialog that compares the protocols by live measurement, with one tab per question and a terminology tab.
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link } from 'lucide-react';
 import type { Comparison, Report, Topic } from '../model/comparison.ts';
@@ -27,7 +27,7 @@ const TABS: readonly Option<CompareTab>[] = [
   { value: 'words', label: 'Words and rules' },
 ];
 
-/** `first`: the tab to open on; otherwise the one shown last. */
+/** `first` is the initial tab. Defaults to the tab shown last. */
 export function CompareDialog({ first }: { readonly first?: CompareTab }) {
   const { tab, topics } = useComparison();
   const isRaft = useRunState((s) => s.frame?.config.protocol === 'raft');
@@ -70,7 +70,7 @@ function Measured({ topic }: { readonly topic: Topic }) {
   const { comparison, report } = asked;
   return (
     <div className="protocols-topic" data-topic={topic}>
-      {/* In one column it is folded, so that the answer is in sight. */}
+      {/* Collapsed in the single-column layout so that the result is visible. */}
       <details open={!matchMedia('(max-width: 60rem)').matches}>
         <summary>Settings</summary>
         <CompareForm comparison={comparison} />

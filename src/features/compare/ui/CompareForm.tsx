@@ -1,4 +1,4 @@
-// The cluster and the seeds of a comparison. Every change is measured at once.
+// Form for a comparison's cluster and seed count. Every change starts a new measurement.
 import { clusterOf, MAX_SEEDS, standardComparison, type Comparison } from '../model/comparison.ts';
 import type { Config } from '../../../core/sim/config.ts';
 import { deployedIn } from '../../../core/sim/deployments.ts';
@@ -13,7 +13,7 @@ export function CompareForm({ comparison }: { readonly comparison: Comparison })
   const { topic, cluster, seeds } = comparison;
   const run = useRunState((s) => s.frame?.config);
   const measure = (config: Partial<Config>): void => startComparison({ ...comparison, cluster: clusterOf(config) });
-  // A ready set begins anew: one node in each region, and time-outs for its own distances.
+  // A preset resets the cluster to one node per region, with timeouts suited to its distances.
   const choosePreset = (regions: string): void => {
     const preset = deployedIn(regions);
     measure(hasRegions(preset) ? { ...preset, nodes: placementOf(preset).nodes.length } : {});

@@ -1,11 +1,11 @@
-// One table of a report. A cell that has a run opens it.
+// A table of a comparison report. A cell with an associated run has a button that opens it.
 import { Play } from 'lucide-react';
 import type { Cell, Table } from '../model/comparison.ts';
 import { openBefore } from '../../../ui/state/files.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 
 export function ReportTable({ table: { title, head, rows } }: { readonly table: Table }) {
-  // The roles are spelt out because a phone shows the rows as cards.
+  // The roles are explicit because on phones the rows are styled as cards.
   return (
     <table className="protocols-table" role="table" data-wordy={head.length <= 4 || undefined}>
       <caption>{title}</caption>

@@ -1,5 +1,5 @@
-// The rules of Multi-Paxos beside those of Raft, with figures where the run shown is Multi-Paxos. A table in the markup at every width; on a narrow page
-// its rows stand as cards, by style alone, and keep their roles.
+// Compares the rules of Multi-Paxos and Raft, with measurements if the current run uses Multi-Paxos. On narrow pages CSS displays the rows
+// as cards; explicit ARIA roles preserve the table semantics.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';

@@ -1,5 +1,5 @@
-// The measured side of “Rules that differ”: each figure from the run shown, up to the moment shown; where the run has not had the thing yet, what to
-// do to see it. Pure.
+// Measurements for the "Rules that differ" table, taken from the current run up to the playhead. A topic that has not occurred yet gets a
+// hint on how to trigger it.
 import { formatSpan, plural } from '../../../base/words.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { TakeOver } from '../../../core/metrics/take-over.ts';
@@ -10,9 +10,9 @@ import { formatRate } from '../../../ui/panels/numbers/beside-model.ts';
 import type { TopicName } from './paper.ts';
 
 export interface Measured {
-  /** Null: not seen in this run so far. */
+  /** Null if the topic has not occurred in this run so far. */
   readonly figure: string | null;
-  /** What the figure means, or what to do to see one. */
+  /** Explains the figure, or how to produce one. */
   readonly says: string;
 }
 
@@ -52,7 +52,7 @@ export function measuredOf(frame: Seen): Readonly<Record<TopicName, Measured>> {
   };
 }
 
-// Of the newest answers under the settings as they are, as in Numbers; of the whole run where these are too few.
+// Uses recent replies under the current settings, like the Numbers panel. Falls back to the whole run if there are too few.
 function command(c: Frame['counters']): Measured {
   const recent = c.recent ?? null;
   const { commands = 0, phase1, phase2, phase1Rounds = 0, phase2Rounds = 0 } = recent ?? c;

@@ -1,5 +1,5 @@
-// What Raft does, by its paper: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014 (sections of the extended version).
-// Beside each, the rule by which Multi-Paxos does it here (src/protocols/paxos/SPEC.md). Texts only.
+// Text of the Multi-Paxos and Raft comparison. Raft follows Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014
+// (section numbers from the extended version). Multi-Paxos follows src/protocols/paxos/SPEC.md.
 
 export type TopicName =
   | 'command'
@@ -21,7 +21,7 @@ export interface Topic {
   readonly title: string;
   readonly here: string;
   readonly raft: string;
-  /** Sections of the paper. */
+  /** Section references in the Raft paper. */
   readonly source: string;
 }
 

@@ -1,4 +1,4 @@
-// What “Rules that differ” says is measured: held against runs of the real engine that were counted by hand, and silent where nothing was seen.
+// Checks the "Rules that differ" measurements against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
 import { count, makeCounters } from '../../../core/metrics/counters.ts';
 import { figuresOf } from '../../../core/metrics/figures.ts';
@@ -27,16 +27,16 @@ const atEnd = (id: string, stop = -1) => {
 };
 
 describe('Rules that differ', () => {
-  it('measures the take-over of the lesson: a short log elected, one slot again, one no-op, two entries copied', () => {
+  it('measures the takeover in the lesson: a node with a short log elected, one slot reproposed, one no-op, two entries copied', () => {
     const m = atEnd('relatives');
-    // Prepare to four, one of them down; three promises by the time that it leads: 22 ms by hand, two syncs and a round trip.
+    // Prepare goes to four nodes, one of them down, and three promises arrive before it leads. Two syncs and a round trip take 22 ms.
     expect(m.election).toEqual({
       figure: '1 round trip, 22 ms, 7 messages',
       says: 'for n5’s ballot 2.n5, the last to lead. Of 2 elections in the whole run, 2 made a leader.',
     });
     expect(m.who.figure).toBe('2 of 2 ahead');
     expect(m.who.says).toContain('In n5’s quorum, n2 and n3 had a later last vote');
-    // n2 and n3 reported a vote each, in the same slot: 64 bytes of frame and 64 of vote.
+    // n2 and n3 each reported one vote in the same slot: 64 bytes of framing plus 64 bytes per vote.
     expect([m.carries.figure, m.carries.says]).toEqual([
       '2 votes, about 256 bytes',
       'reported to n5 by its quorum; in 1 slot of them it had no vote itself.',
@@ -53,11 +53,11 @@ describe('Rules that differ', () => {
     expect(m.reads.figure).toBeNull();
   });
 
-  it('counts the ballots of a duel', () => {
+  it('counts the ballots of dueling candidates', () => {
     const m = atEnd('elections', 5);
     expect(m.election.figure).toMatch(/^1 round trip, 22 ms/);
     expect(m.election.says).toBe('for n5’s ballot 4.n5, the last to lead. Of 5 elections in the whole run, 4 made a leader.');
-    // n2 started an election with 3.n2 before n5 came to lead 2.n5: its election is its own all the same.
+    // n2 started an election with 3.n2 before n5 won with 2.n5. Each election is still measured separately.
     expect(atEnd('elections', 4).election.figure).toMatch(/^1 round trip, 22 ms/);
   });
 
@@ -68,7 +68,7 @@ describe('Rules that differ', () => {
     );
   });
 
-  it('says what to do where nothing has been seen, and claims nothing', () => {
+  it('gives hints instead of figures for topics that have not occurred', () => {
     const world = makeWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
     // Each disk has its identity record.

@@ -1,4 +1,4 @@
-// The words of Multi-Paxos and Raft that correspond, and where the likeness ends.
+// Corresponding Multi-Paxos and Raft terms, and how they differ.
 import type { Table } from '../model/comparison.ts';
 
 const ROWS = [

@@ -1,4 +1,4 @@
-// The entry of the explorer's worker.
+// Entry point of the model checker worker.
 import { makeExplore } from './explore.ts';
 import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
 

@@ -1,5 +1,5 @@
-// What the page and the worker that explores say to one another: one exploration at a time, told by whole answers until `done`.
-// The page imports this file's types and nothing else of the worker.
+// Messages between the page and the model checker worker. One exploration runs at a time, and each update carries the full result so far.
+// The page imports only the types in this file from the worker.
 import type { EventNumber, Micros, Slot } from '../../../base/units.ts';
 import type { Bounds } from '../../../core/search/bounds.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
@@ -8,27 +8,27 @@ import type { JournalEntry } from '../../../core/sim/inputs.ts';
 export type ToExplore =
   | {
       readonly type: 'explore';
-      /** The run, as a trace file’s text; and the moment in it. */
+      /** The run as trace text. `branch` and `event` select the starting state. */
       readonly trace: string;
       readonly branch: number;
       readonly event: EventNumber;
       readonly bounds: Omit<Bounds, 'slots'> & { readonly slots: Slot | null };
       readonly condition: string | null;
     }
-  /** Enough: what is known by now is the answer. */
+  /** Stops the exploration and returns the results found so far. */
   | { readonly type: 'stop' };
 
-/** What can come, and a shortest history that brings it. */
+/** A reachable outcome and a shortest history that leads to it. */
 export interface HistoryFrame {
   readonly kind: 'chosen' | 'violation' | 'condition';
-  /** The slot, and what it can hold; 0 and the sentence of the check that fails, otherwise. */
+  /** For `chosen`, the slot and its possible entry. Otherwise `slot` is 0 and `text` is the violation message, if any. */
   readonly slot: Slot;
   readonly text: string;
-  /** `I4`; '' where no check fails. */
+  /** ID of the violated invariant, such as `I4`, or '' if there is none. */
   readonly invariant: string;
-  /** Each act in a sentence. */
+  /** A description of each action. */
   readonly steps: readonly string[];
-  /** The same as a branch that leaves the run at the moment. */
+  /** The same history as the journal of a branch that forks at the starting state. */
   readonly journal: readonly JournalEntry[];
   readonly events: EventNumber;
   readonly at: Micros;
@@ -36,21 +36,21 @@ export interface HistoryFrame {
 
 export interface ExploringFrame {
   readonly protocol: ProtocolName;
-  /** Null: it is under way. Otherwise as in features/explore/model/explore.ts. */
+  /** Why the exploration ended (see features/explore/model/explore.ts), or null while it is running. */
   readonly end: 'every' | 'states' | 'violation' | 'asked' | null;
   readonly states: number;
   readonly tried: number;
   readonly millis: number;
   readonly firstSlot: Slot;
   readonly lastSlot: Slot;
-  /** What was asked, as it was understood. */
+  /** The requested condition, as parsed. */
   readonly condition: string | null;
   readonly histories: readonly HistoryFrame[];
   readonly unconfirmed: number;
 }
 
 export type FromExplore =
-  /** The run is executed up to the moment. */
+  /** Progress of replaying the run up to the starting state. */
   | { readonly type: 'going'; readonly done: EventNumber; readonly total: EventNumber }
   | { readonly type: 'progress'; readonly frame: ExploringFrame }
   | { readonly type: 'done'; readonly frame: ExploringFrame }

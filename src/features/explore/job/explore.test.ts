@@ -1,4 +1,4 @@
-// The exploration as its worker does it: a trace in, whole answers out; a history is a branch that the engine takes.
+// Tests exploration through the worker's message interface.
 import { expect, it } from 'vitest';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
@@ -36,7 +36,7 @@ function ask(message: ToExplore, then: (heard: FromExplore, send: (m: ToExplore)
   });
 }
 
-it('tells what can still be chosen, and how', async () => {
+it('reports which entries can still be chosen, with a history for each', async () => {
   const done = await ask(request);
   expect(done).toMatchObject({
     type: 'done',
@@ -44,13 +44,13 @@ it('tells what can still be chosen, and how', async () => {
   });
 });
 
-it('can be stopped, and says what it knew by then', async () => {
+it('returns partial results when stopped', async () => {
   const long = { ...request, bounds: { ...request.bounds, candidacies: 2, states: 3_000_000 } };
   const done = await ask(long, (heard, send) => heard.type === 'progress' && send({ type: 'stop' }));
   expect(done).toMatchObject({ type: 'done', frame: { end: 'asked' } });
 });
 
-it('refuses what cannot be read', async () => {
+it('rejects an invalid condition, bound or trace', async () => {
   expect(await ask({ ...request, condition: 'leader of all' })).toMatchObject({ type: 'refused' });
   expect(await ask({ ...request, bounds: { ...request.bounds, crashes: 99 } })).toMatchObject({
     error: expect.stringContaining('expected 0 to 15'),

@@ -1,5 +1,5 @@
-// What can still happen from a moment of the run, explored in pieces, hearing "stop" in between. What it finds follows from the run and the bounds;
-// the clock decides only how often it tells how far it is.
+// Explores the states reachable from a point in the run, in time slices so that a stop request can be handled. Results depend only on the
+// run and the bounds; the clock only throttles progress reports.
 import * as v from 'valibot';
 import type { Result } from '../../../base/result.ts';
 import { FAULTS } from '../../../core/search/bounds.ts';
@@ -13,7 +13,6 @@ import type { ExploringFrame, FromExplore, HistoryFrame, ToExplore } from './exp
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import type { Beside, BesideDeps } from '../../../runtime/jobs/serve-beside.ts';
 
-/** How often it tells how far it is. */
 const TELL_EVERY_MILLIS = 150;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -52,7 +51,7 @@ export function makeExplore(deps: BesideDeps<FromExplore>): Beside {
   };
 }
 
-/** One exploration, used once. */
+/** A single exploration. Not reusable. */
 class Exploring {
   private readonly deps: BesideDeps<FromExplore>;
   private readonly began: number;

@@ -1,9 +1,9 @@
-// What can happen next in a cluster: one act of one node, of the clients, or of time. Each has a label, a whole number; labels have one order for
-// the whole exploration, in which acts are tried.
+// The transitions of the model checker: one action of a node, the clients or time. Each action has an integer label, and actions are tried
+// in label order throughout the exploration.
 import type { Address, NodeId, SessionId } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
-/** A message under way, without its times. */
+/** An in-flight message without timing information. */
 export interface Letter {
   readonly from: Address;
   readonly to: Address;
@@ -11,20 +11,20 @@ export interface Letter {
 }
 
 export type Act =
-  /** `again`: a copy of it stays under way. */
+  /** If `again` is true, a duplicate of the message stays in flight. */
   | { readonly kind: 'deliver'; readonly letter: Letter; readonly again: boolean }
-  /** The disk’s sync under way is complete. */
+  /** The node's pending disk sync completes. */
   | { readonly kind: 'sync'; readonly node: NodeId }
   | { readonly kind: 'campaign'; readonly node: NodeId }
-  /** One of its other timers fires. */
+  /** A timer other than the election timer fires. */
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: AnyProtocol['timer'] }
-  /** `keeps`: how many of the records that are not synced are on the disk all the same. */
+  /** `keeps` is the number of unsynced records that survive the crash. */
   | { readonly kind: 'crash'; readonly node: NodeId; readonly keeps: number }
   | { readonly kind: 'restart'; readonly node: NodeId }
-  /** The nth new command. */
+  /** A client sends the nth new command. */
   | { readonly kind: 'command'; readonly nth: number; readonly to: NodeId }
   | { readonly kind: 'retry'; readonly session: SessionId }
-  /** Half a lease passes. */
+  /** Half of the lease duration passes. */
   | { readonly kind: 'wait' };
 
 export type NodeAct = Extract<Act, { kind: 'deliver' | 'sync' | 'campaign' | 'timer' | 'crash' | 'restart' }>;

@@ -1,8 +1,8 @@
-// Equal states have equal texts, however they came about: the order in which a map was filled, or a copy of a value, leaves no trace. It
-// walks whatever it is given, so that a new field of a node counts from the day on which it is there.
+// Canonical serialization: equal states produce equal strings, regardless of map insertion order or object identity. It traverses values
+// generically, so new node fields are included automatically.
 import { Chunked } from '../../../base/chunked.ts';
 
-/** `skip`: names of fields that say nothing about what can still happen. */
+/** `skip` lists the fields that do not affect future behavior. */
 export function canonical(value: unknown, skip: ReadonlySet<string>): string {
   switch (typeof value) {
     case 'string':

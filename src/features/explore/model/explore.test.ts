@@ -1,4 +1,4 @@
-// What can still happen, in clusters so small that the answer is known or can be had without any reduction.
+// These clusters are small enough that the answer is known or can be computed without reductions.
 import { describe, expect, it } from 'vitest';
 import { SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
 import { Moment } from '../../../core/history/moment.ts';
@@ -14,8 +14,8 @@ const found = ({ shown }: Explored): string[] =>
     )
     .sort();
 
-describe('what can still happen', () => {
-  it('is either command where two candidates meet, by histories of equal length', () => {
+describe('state space exploration', () => {
+  it('finds that either command can be chosen with two candidates, on paths of equal length', () => {
     const { shown, end } = exploreAll(DUEL, { states: 20_000 }, 'leader n3');
     expect(end).toBe('states');
     expect(shown.map(({ what, acts }) => [what.kind === 'chosen' ? what.entry : what.kind, acts.length])).toEqual([
@@ -25,7 +25,7 @@ describe('what can still happen', () => {
     ]);
   });
 
-  it('is settled where a majority has voted: the other command cannot be chosen any more', { tags: ['soak'] }, () => {
+  it('finds that no other command can be chosen once a majority has voted', { tags: ['soak'] }, () => {
     const settled = `cluster 3 clients=0 window=1 alpha=1
 timeout n1
 run until leader n1
@@ -36,7 +36,7 @@ command x=2 to n1`;
     expect([explored.end, found(explored)]).toEqual(['every', ['1 x=1']]);
   });
 
-  it('every history is a run: executed again from its journal, it comes to the same', () => {
+  it("replaying a finding's journal reproduces the finding", () => {
     const opened = openScenario(DUEL);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
@@ -49,13 +49,13 @@ command x=2 to n1`;
     }
   });
 
-  // Each of these has all that the reductions look at: answers that come late, acts at different places, crashes.
+  // These cases exercise what the reductions depend on: late replies, actions on different nodes, and crashes.
   it.each([
     ['a leader and a command', `cluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1`, { crashes: 0 }],
     ['a candidate that may crash', `cluster 3 clients=0\ntimeout n1\nrun until promised 1.n1 on n2`, { crashes: 1 }],
     ['a vote, and another candidate', BROKEN['own-value']!.scenario, { candidacies: 1 }],
     ['the same with rule L3 off', BROKEN['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'), { candidacies: 1 }],
-  ])('comes out the same without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
+  ])('gives the same result without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
     const opened = openScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
@@ -75,8 +75,8 @@ command x=2 to n1`;
   });
 });
 
-describe('without a rule', () => {
-  it.each(SWITCH_NAMES.filter((name) => BROKEN[name] !== undefined))('%s: a check fails, and the normal engine says so too', (name) => {
+describe('with a rule disabled', () => {
+  it.each(SWITCH_NAMES.filter((name) => BROKEN[name] !== undefined))('%s: finds a violation that the simulator confirms', (name) => {
     const { scenario, bounds } = BROKEN[name]!;
     const broken = exploreAll(scenario.replace('clients=0', `clients=0 break=${name}`), bounds);
     const violation = broken.shown.find((s) => s.what.kind === 'violation');

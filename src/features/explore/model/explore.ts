@@ -1,5 +1,5 @@
-// Every order of what can still happen from a moment on, within bounds: breadth first, so that the first history that shows something is a shortest
-// one. docs/reference/model-checker.md says why nothing is missed.
+// A bounded model checker. It explores every interleaving from a given state breadth first, so the first path to a finding is a shortest
+// one. docs/reference/model-checker.md explains why the reductions miss nothing.
 import type { Slot } from '../../../base/units.ts';
 import type { AnyChecks } from '../../../core/checks/any-checks.ts';
 import type { Violation } from '../../../core/sim/events.ts';
@@ -12,44 +12,46 @@ import { isToItself } from './rig.ts';
 import { Space, waitsIn } from './space.ts';
 import { StateTable } from './state-table.ts';
 
-/** Something that can come, and a shortest history that brings it. */
+/** A reachable outcome, and a shortest sequence of actions that leads to it. */
 export interface Shown {
   readonly what:
     | { readonly kind: 'chosen'; readonly slot: Slot; readonly entry: string }
     | { readonly kind: 'violation'; readonly violation: Violation }
     | { readonly kind: 'condition' };
   readonly acts: readonly Act[];
-  /** The same in the normal engine, as a run that goes on from the moment. */
+  /** The same actions replayed in the simulator, as a continuation of the run. */
   readonly replayed: Replayed;
 }
 
 export interface Explored {
-  /** every: all that the bounds allow; states: their number was reached; violation: a check failed; asked: whoever looked had enough. */
+  /**
+   * Why the exploration ended. `every`: all states within the bounds were visited. `states`: the state limit was reached. `violation`: a
+   * check failed. `asked`: the caller stopped it.
+   */
   readonly end: 'every' | 'states' | 'violation' | 'asked';
   readonly states: number;
-  /** Acts that were tried. */
+  /** Number of actions tried. */
   readonly tried: number;
-  /** The longest of the shortest ways to a state. */
+  /** The breadth-first search depth reached. */
   readonly depth: number;
   readonly shown: readonly Shown[];
-  /** Things that can come by the rules, and not with the time-outs of this run. */
+  /** Number of outcomes that the protocol allows but that could not be replayed with this run's timeouts. */
   readonly unconfirmed: number;
 }
 
-/** Histories for one thing that are played again, until one shows it: others may need clocks that this run does not have. */
+/** Maximum replay attempts per outcome. Some paths need timing that the run's configuration cannot produce. */
 const MOST_REPLAYS = 30;
 
-/** Which orders are left out. All, but in tests. */
+/** Which state space reductions are enabled. Only tests disable them. */
 export interface Reductions {
   readonly order: boolean;
   readonly spent: boolean;
 }
 const ALL: Reductions = { order: true, spent: true };
 
-/** States between two yields. */
 const PIECE = 500;
 
-/** Yields how far it is, with what is known so far. `next(true)`: enough. */
+/** Explores the state space, periodically yielding the results so far. Call `next(true)` to stop early. */
 export function* explore(
   world: AnyWorld,
   checks: AnyChecks,
@@ -62,7 +64,7 @@ export function* explore(
   return explorer.result(explorer.end);
 }
 
-// What a sync has released to its own node arrives first; whoever is paused goes on.
+// Prepares the initial state: delivers the self-addressed messages that a sync has released, and resumes paused nodes.
 function settledStart(world: AnyWorld, checks: AnyChecks): readonly [AnyWorld, AnyChecks] {
   const [first, seen] = [world.clone(), checks.clone()];
   const atOnce = (): void => {
@@ -74,7 +76,7 @@ function settledStart(world: AnyWorld, checks: AnyChecks): readonly [AnyWorld, A
   return [first, seen];
 }
 
-/** One exploration, used once. */
+/** Runs one exploration. Single use. */
 class Explorer {
   end: Explored['end'] = 'every';
   private readonly space: Space;
@@ -82,7 +84,7 @@ class Explorer {
   private readonly bounds: Bounds;
   private readonly question: Question | null;
   private readonly reductions: Reductions;
-  /** How each state was reached first: from which, by which act, with which effect. */
+  /** For each state, the parent state, action and effect through which it was first reached. */
   private readonly from: number[] = [-1];
   private readonly by: number[] = [-1];
   private readonly effectBy: number[] = [-1];
@@ -122,7 +124,7 @@ class Explorer {
     return { end, states: this.table.size, tried: this.tried, depth, shown: this.shown.slice(), unconfirmed: this.unconfirmed() };
   }
 
-  /** Tries everything that may happen next in one more state; false: there is none, or it is over. */
+  /** Expands the next state. Returns false if no state remains or the exploration has ended. */
   next(): boolean {
     if (this.at >= this.table.size || this.end !== 'every') return false;
     const { row, table } = this;
@@ -143,7 +145,7 @@ class Explorer {
     return false;
   }
 
-  // What may happen in a state, by label. Where a check has failed, nothing: a run stops there.
+  // Returns the labels of the actions enabled in a state, in ascending order.
   private options(row: Int32Array): number[] {
     const { space, bounds } = this;
     const used = row[space.size + 3]!;
@@ -155,7 +157,7 @@ class Explorer {
     for (let part = 0; part <= space.size; part++) for (const label of space.own(part, row[part]!)) offer(label);
     let last = -1;
     for (const letter of space.airs.at(row[space.size + 1]!)) {
-      if (letter === last) continue; // a copy
+      if (letter === last) continue; // Skip duplicate messages.
       last = letter;
       found.push(space.delivery(letter));
       if (bounds.copies > 0) offer(space.secondDelivery(letter));
@@ -173,7 +175,7 @@ class Explorer {
     const USED = space.size + 3;
     after.set(row);
     if (fault !== null) after[USED] = row[USED]! + oneMore(fault);
-    if (part < 0) return this.found(label, -1); // time passes
+    if (part < 0) return this.found(label, -1); // Only time passes.
     const waits = waitsIn(row[USED]!);
     const effect = space.effect(part, row[part]!, label, waits);
     if (this.cameOtherwise(label, effect)) return;
@@ -182,7 +184,7 @@ class Explorer {
     after[part] = state;
     after[AIR] = space.airAfter(row[AIR]!, act.kind === 'deliver' && act.again ? -1 : takes, effect);
     after[JUDGED] = space.judge(row[JUDGED]!, effect, after);
-    // Only a message is gone, and it might as well be late: whatever follows, follows from here too.
+    // The action only consumed a message. That is equivalent to delivering it late, so it leads to no new behavior.
     if (takes >= 0 && state === row[part] && sent.length === 0 && after[JUDGED] === row[JUDGED]) return;
     if (this.reductions.spent) {
       after[AIR] = space.withoutSpent(after[AIR], part, state, waits);
@@ -194,7 +196,7 @@ class Explorer {
     this.found(label, effect);
   }
 
-  // Of two acts at different places that come out the same in either order, only the order of their labels is tried.
+  // Partial-order reduction: if two actions on different components commute, try them only in label order.
   private cameOtherwise(label: number, effect: number): boolean {
     const last = this.by[this.at]!;
     if (!this.reductions.order || last <= label) return false;
@@ -205,13 +207,13 @@ class Explorer {
     const AIR = space.size + 1;
     const JUDGED = space.size + 2;
     if (now.takes >= 0 && !space.airs.at(before[AIR]!).includes(now.takes)) return false;
-    if (now.act.kind === 'command') return false; // its number says how many there were
+    if (now.act.kind === 'command') return false; // A command's number depends on how many came before it.
     const first = space.judge(before[JUDGED]!, effect, before);
     const other = space.judge(first, this.effectBy[this.at]!, before);
     return other === space.judge(row[JUDGED]!, effect, row) && space.judgements.at(other).violation === null;
   }
 
-  // The state in `after` is reached by the act.
+  // Records that the action leads to the state in `after`.
   private found(label: number, effect: number): void {
     const isNew = this.table.add(this.after) >= 0;
     if (isNew) {
@@ -225,7 +227,7 @@ class Explorer {
     if (this.end === 'every' && this.table.size >= this.bounds.states) this.end = 'states';
   }
 
-  // What the checks know now for the first time.
+  // Reports newly chosen entries and new violations.
   private look(label: number): void {
     const judged = this.after[this.space.size + 2]!;
     if (this.looked.has(judged)) return;
@@ -243,7 +245,8 @@ class Explorer {
     question.answered = this.show({ kind: 'condition' }, label);
   }
 
-  // Whether it need not be looked at again. `label`: the last act; −1: it is so from the beginning.
+  // Confirms a finding by replay. Returns true if it needs no further attempts. `label` is the last action, or -1 if the finding holds in
+  // the initial state.
   private show(what: Shown['what'], label: number): boolean {
     const key = what.kind === 'chosen' ? `${what.slot} ${what.entry}` : what.kind === 'violation' ? what.violation.invariant : '';
     if (this.known.has(key)) return true;
@@ -265,7 +268,7 @@ class Explorer {
     return found.reverse();
   }
 
-  /** What was found, and no history of it came out the same in the normal engine. */
+  /** Counts the findings that no replay in the simulator reproduced. */
   unconfirmed(): number {
     let n = 0;
     for (const key of this.replays.keys()) if (!this.known.has(key)) n++;

@@ -1,4 +1,4 @@
-// What can still happen from a moment of a run: the run is executed up to there, and explored from there on.
+// Replays a run up to a given event and starts an exploration from that state.
 import { refuse, ok, type Result } from '../../../base/result.ts';
 import type { EventNumber, Slot } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
@@ -17,29 +17,33 @@ import { whyUnsupported } from './unsupported.ts';
 export interface Inquiry {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
-  /** The moment: after so many events. */
+  /** The number of events to replay before exploring. */
   readonly event: EventNumber;
-  /** `slots` null: as far as there is something in a log, or the next; in Raft one more for each election. */
+  /**
+   * If `slots` is null, it defaults to the last used slot or the first unchosen slot, whichever is higher. Raft adds one slot per election.
+   */
   readonly bounds: Omit<Bounds, 'slots'> & { readonly slots: Slot | null };
-  /** In the words of the scenario language; null: nothing is asked. */
+  /** An optional condition to search for, in the scenario language. */
   readonly condition: string | null;
 }
 
-/** What is explored, and whence. */
+/** A prepared exploration and its resolved parameters. */
 export interface Begun {
   readonly protocol: ProtocolName;
   readonly nodes: number;
   readonly firstSlot: Slot;
   readonly bounds: Bounds;
-  /** As it was understood. */
+  /** The condition in canonical form. */
   readonly condition: string | null;
   readonly work: Generator<Explored, Explored, boolean | undefined>;
 }
 
-/** Events between two yields. */
 const PIECE = 1000;
 
-/** Goes to the moment, and says how far it is; then the exploration can begin. Refused where the bounds or the condition cannot be kept or read. */
+/**
+ * Replays to the requested event, yielding progress, then returns the prepared exploration. Fails if the bounds or the condition are
+ * invalid.
+ */
 export function* begin({ header, journal, event, bounds, condition }: Inquiry): Generator<EventNumber, Result<Begun>> {
   const asked = condition === null ? null : parseCondition(condition);
   if (asked !== null && !asked.ok) return asked;

@@ -1,7 +1,6 @@
-// Values by number: equal ones have the same. And what was worked out once for some numbers, kept by them.
 import { StateTable } from './state-table.ts';
 
-/** Owned. */
+/** Assigns integer IDs to values so that equal values share an ID. Mutable; do not share. */
 export class Interner<T> {
   private readonly numbers = new Map<string, number>();
   private readonly values: T[] = [];
@@ -10,7 +9,7 @@ export class Interner<T> {
     return this.values.length;
   }
 
-  /** `key`: equal for equal values, and for no others. */
+  /** Returns the value's ID. `key` must be equal for equal values and distinct otherwise. */
   numberOf(key: string, value: T): number {
     const known = this.numbers.get(key);
     if (known !== undefined) return known;
@@ -23,7 +22,7 @@ export class Interner<T> {
   }
 }
 
-/** A function of four whole numbers, worked out once for each. Owned. */
+/** Memoizes a function of up to four integers. Mutable; do not share. */
 export class Memo {
   private readonly keys = new StateTable(4);
   private readonly results: number[] = [];
@@ -43,7 +42,7 @@ export class Memo {
     const found = this.keys.find(key);
     if (found >= 0) return this.results[found]!;
     const result = this.work(a, b, c, d);
-    key[0] = a; // the work may have come here again
+    key[0] = a; // A reentrant call may have overwritten `key`.
     key[1] = b;
     key[2] = c;
     key[3] = d;

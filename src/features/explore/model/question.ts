@@ -1,14 +1,13 @@
-// "Can n3 still lead?": a condition of the scenario language, asked of every state that is found.
 import { holds, type Condition } from '../../../core/scenario/condition.ts';
 import type { AnyFlight } from '../../../core/sim/events.ts';
 import { Agenda } from '../../../core/sim/agenda.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { Space } from './space.ts';
 
-/** One owner, an exploration. */
+/** Evaluates a scenario condition, such as "can n3 still become leader?", on every explored state. Use one instance per exploration. */
 export class Question {
   answered = false;
-  /** It looks at events, so that their order matters; at messages under way, so that each of them does. */
+  /** If the condition refers to events, their order matters. If it refers to in-flight messages, no message may be pruned. */
   readonly aboutEvents: boolean;
   readonly aboutMessages: boolean;
   readonly condition: Condition;
@@ -19,7 +18,7 @@ export class Question {
     this.aboutMessages = mentions(condition, 'in-flight');
   }
 
-  /** `effect`: what led to the state; −1: nothing, or only time. */
+  /** `effect` is the effect that led to the state, or -1 for the initial state or a time step. */
   holds(space: Space, row: Int32Array, effect: number): boolean {
     const { world } = space.rig;
     world.nodes = Array.from({ length: space.size }, (_, i) => space.nodes.at(row[i]!));

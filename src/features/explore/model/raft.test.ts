@@ -1,4 +1,3 @@
-// Raft explored: what can still come, that the reductions lose nothing, and a shortest history for every rule that can be turned off.
 import { describe, expect, it } from 'vitest';
 import { Moment } from '../../../core/history/moment.ts';
 import type { RaftSwitch } from '../../../protocols/raft/algorithm/settings.ts';
@@ -7,7 +6,7 @@ import { NO_FAULTS, type Bounds } from '../../../core/search/bounds.ts';
 import { explore, type Explored } from './explore.ts';
 import { exploreAll } from './testing.ts';
 
-/** `lines` stand apart by semicolons. */
+/** Builds a Raft scenario from semicolon-separated `lines`. */
 const story = (cluster: string, lines: string): string => `cluster ${cluster} protocol=raft\n${lines.replaceAll(/;\s+/g, '\n')}`;
 const elect = (n: number): string => `timeout n${n}; run until leader n${n}`;
 const LED = `${elect(1)}; run until applied 1 everywhere; run 15ms`;
@@ -23,8 +22,8 @@ function momentOf(scenario: string): Moment {
   return moment;
 }
 
-describe('what can still happen in Raft', () => {
-  it('an entry on the leader alone can be committed or replaced; one on a majority stays', () => {
+describe('exploring Raft', () => {
+  it('an entry stored only on the leader can be committed or replaced, but an entry on a majority is never replaced', () => {
     const entries = (until: string): string[] => {
       const explored = exploreAll(story('3 exact', `${LED}; cut n1 -> n3; command x=1 to n1; run until ${until}`), { candidacies: 1 });
       expect([explored.end, explored.unconfirmed]).toEqual(['every', 0]);
@@ -42,7 +41,7 @@ describe('what can still happen in Raft', () => {
     ['a command and a crash', story('3 exact', `${LED}; command x=1 to n1`), { crashes: 1 }],
     ['a candidate, another, and a crash', story('2 exact', 'timeout n1'), { candidacies: 1, crashes: 1 }],
     ['a command, a candidate and a copy', story('2 exact', `${LED}; command x=1 to n1`), { candidacies: 1, copies: 1 }],
-  ])('comes out the same without reductions: %s', (_, scenario, bounds) => {
+  ])('gives the same result without reductions: %s', (_, scenario, bounds) => {
     const { world, checks } = momentOf(scenario);
     const [reduced, whole] = [true, false].map((on): Explored => {
       const work = explore(world, checks, { ...NO_FAULTS, slots: 3, states: 100_000, ...bounds }, null, { order: on, spent: on });
@@ -100,8 +99,8 @@ const BROKEN: Readonly<Record<RaftSwitch, Case>> = {
   ],
 };
 
-describe('Raft without a rule', () => {
-  it.each(Object.entries(BROKEN))('%s: a shortest history fails a check, and none does with the rule', (name, c) => {
+describe('Raft with a rule disabled', () => {
+  it.each(Object.entries(BROKEN))('%s: finds a shortest path to a violation, and none with the rule enabled', (name, c) => {
     const [cluster, lines, bounds, check, steps] = c;
     const scenario = story(`${cluster} break=${name}`, lines);
     const { acts, replayed } = exploreAll(scenario, bounds).shown.find((s) => s.what.kind === 'violation')!;

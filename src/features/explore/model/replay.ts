@@ -1,5 +1,5 @@
-// A history that the explorer found, as a run: the real world is led through the same acts by ordinary inputs, messages held and delivered, disks
-// held up, at times that it accepts. Only when it shows the same in the end is the history one that can be told.
+// Replays an explorer path in the real simulator using ordinary inputs: holding and delivering messages and stalling disks at valid times.
+// A finding is reported only if the replay reproduces it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { printEntry } from '../../../protocols/common/entry.ts';
 import { holds, type Condition } from '../../../core/scenario/condition.ts';
@@ -17,18 +17,18 @@ import { halfLease, isToItself, newCommand } from './rig.ts';
 type What = Shown['what'];
 
 export interface Replayed {
-  /** What must be done from the moment on. */
+  /** The inputs to apply from the starting state onward. */
   readonly journal: readonly JournalEntry[];
-  /** How many events the run has then, and the time of the last. */
+  /** The run's event count after the replay, and the time of the last event. */
   readonly events: EventNumber;
   readonly at: Micros;
   readonly violation: Violation | null;
 }
 
 /**
- * How much time an act is given: as long as messages travel, to begin with; less, where time-outs would come between. `alive`: heartbeats go on
- * meanwhile, for a history that needs much time. `sleep`: so does a node whose time-out would come between, until it is its turn: a message that it
- * is handed first puts the time-out off.
+ * A timing strategy for the replay. `gap` is the time per action: normally the message's travel time, or less if a timeout would interfere.
+ * `alive` keeps delivering heartbeats, for long paths. `sleep` pauses a node whose timeout would interfere until its next action, so that a
+ * delivered message can reset the timeout first.
  */
 interface Pace {
   readonly gap: Micros | 'as messages travel';
@@ -44,7 +44,10 @@ const PACES: readonly Pace[] = [
   { gap: 1, alive: true, sleep: true },
 ];
 
-/** Null: the real engine does not come to the same. `world` and `checks`: of the moment; copied. `condition`: what was asked. */
+/**
+ * Returns null if the simulator does not reproduce the outcome. `world` and `checks` are the starting state and are not modified.
+ * `condition` is the queried condition, if any.
+ */
 export function replay(world: AnyWorld, checks: AnyChecks, what: What, acts: readonly Act[], condition: Condition | null): Replayed | null {
   for (const pace of PACES) {
     const player = new Player(world.clone(), checks.clone(), acts, pace);
@@ -53,23 +56,23 @@ export function replay(world: AnyWorld, checks: AnyChecks, what: What, acts: rea
   return null;
 }
 
-/** Times, and the numbers of heartbeats, are others in a run where time passes. */
+/** Ignored when matching messages, because timestamps and heartbeat numbers differ once time advances. */
 const DIFFERS: ReadonlySet<string> = new Set(['sentAt', 'round']);
 const textOf = ({ from, to, message }: Letter): string => {
   const { ballot, ...rest } = message as { readonly ballot?: unknown };
   return `${from} ${to} ${canonical(ballot, new Set())} ${canonical(rest, DIFFERS)}`;
 };
 
-/** Events of one history, at most: some wait for what never comes. */
+/** Maximum events per replay. Some replays wait for an event that never happens. */
 const MOST_EVENTS = 5_000;
 
-/** Used once. */
+/** Performs one replay attempt. Single use. */
 class Player {
   private readonly world: AnyWorld;
   private readonly checks: AnyChecks;
   private readonly acts: readonly Act[];
   private readonly pace: Pace;
-  /** Heartbeats that are to arrive, and their answers: a leader that nobody answers steps down (E6). */
+  /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down [E6]. */
   private beats: AnyFlight[] = [];
   private readonly alive = new Set<number>();
   private readonly journal: JournalEntry[] = [];
@@ -77,9 +80,9 @@ class Player {
   private violation: Violation | null = null;
   private last: AnyRecord | null = null;
   private steps = 0;
-  /** Virtual time: that of the last event, or later. */
+  /** Virtual time, at or after the last event. */
   private now: Micros;
-  /** Which act is next. */
+  /** Index of the next action. */
   private next = 0;
 
   constructor(world: AnyWorld, checks: AnyChecks, acts: readonly Act[], pace: Pace) {
@@ -91,7 +94,7 @@ class Player {
     this.now = world.now;
   }
 
-  /** False: something came between. */
+  /** Returns false if an unplanned event interfered. */
   play(): boolean {
     if (!this.atOnce()) return false;
     if (!this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: true });
@@ -109,13 +112,13 @@ class Player {
   }
 
   replayed(what: What): Replayed {
-    // What comes after is the run’s own again.
+    // Restore normal operation so that the run can continue.
     if (what.kind !== 'violation') for (const n of this.world.nodes) this.wake(n.id);
     if (what.kind !== 'violation' && !this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: false });
     return { journal: this.journal, events: this.world.events, at: this.world.now, violation: this.violation };
   }
 
-  // Whoever sleeps is woken for its turn.
+  // Resumes a paused node for its next action.
   private wake(node: NodeId): void {
     if (this.world.nodes[node - 1]?.status === 'paused') this.input({ kind: 'resume', node });
   }
@@ -170,7 +173,7 @@ class Player {
     return this.atOnce();
   }
 
-  // What a sync releases to its own node is a part of the act.
+  // Self-addressed messages released by a sync belong to the same action.
   private atOnce(): boolean {
     while (this.violation === null && isToItself(this.world)) if (!this.step()) return false;
     return true;
@@ -192,7 +195,7 @@ class Player {
     return true;
   }
 
-  // A node that measures how long it has waited may send again only at the next tick.
+  // A node that tracks elapsed time may not resend until the next tick.
   private isTooEarly({ timer }: Extract<Act, { kind: 'timer' }>): boolean {
     return timer === 'resend' && explorableOf(this.world).age !== undefined && this.last?.sent.length === 0;
   }
@@ -207,8 +210,8 @@ class Player {
     return true;
   }
 
-  // Time passes. Disks whose sync is not to end yet are held up; what nodes and clients do by themselves meanwhile waits under way; a node that
-  // starts an election unasked is too much.
+  // Advances time. Stalls syncs that must not finish yet and holds the messages that nodes and clients send meanwhile. Fails if a node
+  // would start an unplanned election.
   private pass(until: Micros): boolean {
     for (let next = this.world.agenda.peek(); next !== undefined && next.at <= until; next = this.world.agenda.peek()) {
       if (this.violation !== null) return true;
@@ -228,7 +231,7 @@ class Player {
     return true;
   }
 
-  // Until about when its sync is to end.
+  // Stalls the disk until about the time of its planned sync.
   private holdUp(node: NodeId, until: Micros): void {
     const { sync } = this.world.node(node).disk;
     const acts = this.acts.slice(this.next + 1);
@@ -264,7 +267,7 @@ class Player {
       this.beats.push(...record.sent.filter((f) => explorableOf(this.world).keepsAlive(f.message)));
   }
 
-  // Messages of clients, and those that left before, wait as the others do.
+  // Client messages and messages that were already in flight are held like all others.
   private hold(f: AnyFlight): void {
     if (f.waits !== true && f.fate === 'arrive' && f.from !== f.to) this.input({ kind: 'hold', flight: f.id });
   }

@@ -1,5 +1,5 @@
-// One act of one node, or of the clients, done by the real engine in a world where nothing else happens: the node as it was goes in; the node as it
-// is, the messages that left, and the events for the checks come out. Time stands still there, so all of it follows from the node and the act.
+// Executes one node or client action on the real engine, in isolation. Takes the previous state and returns the new state, the sent
+// messages and the events for the checks. Time does not advance, so the result depends only on the state and the action.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Agenda, RANK } from '../../../core/sim/agenda.ts';
@@ -12,20 +12,19 @@ import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { ClientAct, Letter, NodeAct } from './acts.ts';
 import { explorableOf } from '../../../core/search/explorable.ts';
 
-/** An event, and the node that acted as the event left it; null: a client acted. */
+/** An event, and the acting node's state right after it. `after` is null for a client event. */
 export interface Seen {
   readonly record: AnyRecord;
   readonly after: AnyNode | null;
 }
 
-/** What came of an act. */
 export interface Done<T> {
   readonly after: T;
   readonly sent: readonly Letter[];
   readonly seen: readonly Seen[];
 }
 
-/** What takes time only, and what chance decides: when things happen is the explorer’s to choose. */
+/** Disables timing costs and randomness, because the explorer decides when things happen. */
 const CALM: Partial<Config> = {
   lossPpm: 0,
   duplicatePpm: 0,
@@ -41,12 +40,12 @@ const CALM: Partial<Config> = {
   clients: 0,
 };
 
-/** Owned. */
+/** Mutable; do not share. */
 export class Rig {
   readonly world: AnyWorld;
   private readonly event: EventNumber;
   private readonly start: Micros;
-  /** How long a wait takes. */
+  /** The duration of one `wait` action. */
   private readonly step: Micros;
 
   constructor(start: AnyWorld) {
@@ -75,7 +74,7 @@ export class Rig {
     else saw(world.apply(act, world.now));
     if (seen.length === 0) saw(world.step());
     while (this.goesOnAtOnce()) saw(world.step());
-    explorableOf(world).age?.(n.node, null); // so that equal states look equal
+    explorableOf(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
     return { after: settled(n), sent: lettersIn(seen), seen };
   }
 
@@ -130,22 +129,22 @@ export class Rig {
     n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
   }
 
-  // What a sync releases to its own node comes before everything else in that instant.
+  // Self-addressed messages released by a sync precede all other events at that instant.
   private goesOnAtOnce(): boolean {
     return isToItself(this.world);
   }
 }
 
-/** Whether the next event is a message that a sync released to its own node, in this very instant. */
+/** Whether the next event is a self-addressed message that a sync released at the current instant. */
 export function isToItself(world: AnyWorld): boolean {
   const next = world.agenda.peek();
   return next !== undefined && next.at === world.now && next.what.kind === 'deliver' && next.what.flight.from === next.what.flight.to;
 }
 
-/** The nth new command: each writes a value of its own. */
+/** The nth new command. Each writes a distinct value. */
 export const newCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
 
-/** Half of the longest lease there is; 1 µs where there is none. */
+/** Half of the longest lease duration, or 1 µs if leases are disabled. */
 export const halfLease = (c: Config): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
 
 const lettersIn = (seen: readonly Seen[]): Letter[] =>
@@ -155,14 +154,14 @@ const lettersIn = (seen: readonly Seen[]): Letter[] =>
 
 const SET = { setAt: 0, dueAt: 0, cause: 0, tag: -1, queuedAt: 0 };
 
-/** The node without times: which of its timers are set stays, when they are due goes. */
+/** Clears a node's timing state in place. Keeps which timers are set, but not their deadlines. */
 export function settled(n: AnyNode): AnyNode {
   for (const name of n.timers.keys()) n.timers.set(name, SET);
   if (n.disk.sync !== null) n.disk.sync = { ...n.disk.sync, began: 0, dueAt: 0, cause: 0 };
   n.disk.groupDueAt = null;
   n.disk.stall = 0;
   n.busyUntil = n.readyAt = 0;
-  n.inbox = []; // what waited for the processor is under way
+  n.inbox = []; // Messages that were queued for the CPU count as in flight.
   n.syncTag = n.groupTag = n.wakeTag = -1;
   return n;
 }

@@ -1,4 +1,3 @@
-// The acts of a history in a sentence each.
 import { nameOf } from '../../../base/units.ts';
 import { printOperation } from '../../../protocols/common/entry.ts';
 import { messageNamed } from '../../../core/narration/say-message.ts';

@@ -1,5 +1,5 @@
-// The states of a cluster as rows of whole numbers: a node, the clients, the messages under way and what the checks know are numbered by themselves,
-// and what an act does to one of them is worked out once, by the engine, however many states it stands in.
+// Represents cluster states as rows of integers. Node states, client states, sets of in-flight messages and check states are interned
+// separately, so the engine computes an action's effect on a component only once, however many states share it.
 import { isClient, type NodeId, type Slot } from '../../../base/units.ts';
 import { printEntry } from '../../../protocols/common/entry.ts';
 import type { AnyChecks } from '../../../core/checks/any-checks.ts';
@@ -15,35 +15,35 @@ import { Interner, Memo } from './interner.ts';
 import { Rig, settled, settledSession, type Seen } from './rig.ts';
 import { StateTable } from './state-table.ts';
 
-/** An act, and what is asked of it again and again. */
+/** An action with its precomputed metadata. */
 export interface Labelled {
   readonly act: Act;
-  /** Where it happens: a node’s place, from 0; then the clients’. −1: everywhere. */
+  /** The component that the action affects: a zero-based node index, the index after the last node for the clients, or -1 for all. */
   readonly part: number;
-  /** The number of the message that it takes out of the air; −1: none. */
+  /** The ID of the in-flight message that the action consumes, or -1. */
   readonly takes: number;
   readonly fault: Fault | null;
 }
 
 export interface Effect {
-  /** The number of the node, or of the clients, afterwards. */
+  /** The ID of the resulting node or client state. */
   readonly after: number;
   readonly sent: readonly number[];
   readonly seen: readonly Seen[];
   readonly isCrash: boolean;
 }
 
-/** What the checks know, and what they have found; the entry chosen in each slot that was open. */
+/** The state of the invariant checks, their violation if any, and the entry chosen in each slot that was initially open. */
 export interface Judgement {
   readonly checks: AnyChecks;
   readonly violation: Violation | null;
   readonly chosen: readonly (readonly [Slot, string])[];
 }
 
-/** What says nothing about what can still happen: counters for people, places of records, what is the same in every state. */
+/** Fields that do not affect future behavior: statistics, record positions, and values that are equal in all states. */
 const SAYS_NOTHING: readonly string[] = ['settings', 'replayed', 'lsn', 'nextLsn', 'upTo', 'lost', 'clock', 'counts', 'found'];
 
-/** Owned. */
+/** Mutable; do not share. */
 export class Space {
   readonly rig: Rig;
   readonly nodes = new Interner<AnyNode>();
@@ -53,7 +53,7 @@ export class Space {
   readonly judgements = new Interner<Judgement>();
   readonly acts = new Interner<Labelled>();
   readonly effects: Effect[] = [];
-  /** How many nodes there are. */
+  /** Number of nodes. */
   readonly size: number;
   private readonly skip: ReadonlySet<string>;
   private readonly mayCrash: boolean;
@@ -66,7 +66,7 @@ export class Space {
   constructor(world: AnyWorld, checks: AnyChecks, bounds: Bounds) {
     this.rig = new Rig(world);
     this.size = world.nodes.length;
-    // Where no timer may fire, it does not matter which are set.
+    // If no timer may fire, it does not matter which timers are set.
     const protocol = explorableOf(world);
     this.acksMatter = protocol.acksMatter(world, bounds);
     this.skip = new Set([...SAYS_NOTHING, ...(bounds.timers > 0 ? [] : ['timers']), ...(this.acksMatter ? [] : protocol.ackFields)]);
@@ -77,12 +77,12 @@ export class Space {
     this.openTo = bounds.slots;
   }
 
-  /** Columns of a row: the nodes, the clients, the messages under way, the judgement, the faults that have come. */
+  /** A row has one column per node, then the clients, the in-flight messages, the check state and the fault counters. */
   get width(): number {
     return this.size + 4;
   }
 
-  /** The row that the exploration starts from. */
+  /** Returns the row of the initial state. */
   start(world: AnyWorld, checks: AnyChecks): Int32Array {
     const flights = world.flights().filter((f) => f.fate === 'arrive');
     const arrived = world.nodes.flatMap((n) => n.inbox.flatMap((s) => (s.what.kind === 'deliver' ? [s.what.flight] : [])));
@@ -101,7 +101,7 @@ export class Space {
     return this.acts.numberOf(key, { act, part, takes, fault });
   }
 
-  /** `waits`: how often time has passed. */
+  /** `waits` is the number of `wait` actions so far. */
   effect(part: number, before: number, act: number, waits: number): number {
     return this.steps.get(part, before, act, waits);
   }
@@ -120,7 +120,7 @@ export class Space {
     return this.effects.push({ after, sent: sent.map((l) => this.letter(l)), seen, isCrash }) - 1;
   }
 
-  /** The messages under way after an effect that took one of them (−1: none). */
+  /** Returns the set of in-flight messages after an effect that consumed the message `takes` (-1 for none). */
   airAfter(air: number, takes: number, effect: number): number {
     return takes < 0 && this.effects[effect]!.sent.length === 0 ? air : this.aired.get(air, takes, effect);
   }
@@ -131,7 +131,7 @@ export class Space {
     return this.air([...list, ...this.effects[effect]!.sent]);
   });
 
-  /** The same without the answers that come too late to matter at that part. */
+  /** Removes the in-flight replies that can no longer affect the given component. */
   withoutSpent(air: number, part: number, state: number, waits: number): number {
     return this.unspent.get(air, part, state, waits);
   }
@@ -144,14 +144,14 @@ export class Space {
 
   private isSpent(letter: number, part: number, state: number, waits: number): boolean {
     const { message } = this.letters.at(letter);
-    // A client gets only answers, and the numbers of its requests only rise (S1).
+    // Clients receive only replies, and their request numbers never decrease [S1].
     if (part < this.size && !explorableOf(this.rig.world).isSpent(this.nodes.at(state), message, this.mayCrash, this.acksMatter))
       return false;
     const { after, sent, seen } = this.effects[this.effect(part, state, this.delivery(letter), waits)]!;
     return after === state && sent.length === 0 && seen.every(({ record: r }) => r.worldNotes.length === 0 && r.written.length === 0);
   }
 
-  /** What a node, or the clients, may do by themselves in that state. */
+  /** Returns the actions that a node or the clients can start on their own in this state. */
   own(part: number, state: number): readonly number[] {
     const known = (this.owned[part] ??= []);
     return (known[state] ??= part === this.size ? this.ofClients(state) : this.ofNode(part, this.nodes.at(state)));
@@ -165,7 +165,7 @@ export class Space {
     if (n.status === 'up' && n.node.role !== 'leader') labels.push(this.label({ kind: 'campaign', node }, part, -1, 'candidacies'));
     for (let keeps = 0; keeps <= n.disk.rows.length - n.disk.durable; keeps++)
       labels.push(this.label({ kind: 'crash', node, keeps }, part, -1, 'crashes'));
-    // The time-out after which it stands is counted as such.
+    // The election timer is modeled by the `campaign` action instead.
     for (const timer of n.timers.keys())
       if (timer !== 'election') labels.push(this.label({ kind: 'timer', node, timer }, part, -1, 'timers'));
     return labels;
@@ -184,7 +184,7 @@ export class Space {
     return this.label({ kind: 'wait' }, -1, -1, 'waits');
   }
 
-  /** The message arrives, and a copy of it stays under way. */
+  /** Returns the action that delivers the message and leaves a duplicate in flight. */
   secondDelivery(letter: number): number {
     const { act, part } = this.acts.at(this.delivery(letter));
     return this.label({ ...(act as Extract<Act, { kind: 'deliver' }>), again: true }, part, letter, 'copies');
@@ -199,7 +199,7 @@ export class Space {
   }
   private readonly deliveries: number[] = [];
 
-  /** What the checks make of an effect. `row`: the state afterwards, for those that look at every disk. */
+  /** Returns the check state after an effect. `row` is the resulting state, for the checks that inspect every disk. */
   judge(judgement: number, effect: number, row: Int32Array): number {
     for (let i = 0; i < this.size; i++) this.group[i] = row[i]!;
     if (!this.effects[effect]!.isCrash) return this.judged.get(judgement, effect);
@@ -219,7 +219,7 @@ export class Space {
     return this.judgement(next, found);
   });
 
-  /** Whether something stands above the last slot that is looked at. */
+  /** Whether the node's log extends past the slot bound. */
   isBeyond(node: number): boolean {
     return (this.beyond[node] ??= this.nodes.at(node).node.log.last() > this.openTo);
   }
@@ -257,7 +257,7 @@ export class Space {
   }
 }
 
-/** The first slot in which nothing is chosen yet, whoever knows it. */
+/** Returns the first slot that is not chosen, whether or not any node knows it. */
 export function firstOpen(world: AnyWorld, checks: AnyChecks): Slot {
   let slot = 1 + world.nodes.reduce((most, n) => Math.max(most, n.node.commitIndex), 0);
   while (checks.chosen(slot) !== undefined) slot++;

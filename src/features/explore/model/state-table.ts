@@ -1,31 +1,30 @@
-// Every state that was found, as a row of whole numbers, in the order in which it was found; and whether a row is there already. Rows are
-// compared whole, so two states are never taken for one.
+// A hash set of visited states, stored as fixed-width integer rows in discovery order. Rows are compared in full, so a hash collision never
+// merges two states.
 
 const CHUNK_SHIFT = 14;
 const CHUNK = 1 << CHUNK_SHIFT;
 const MASK = CHUNK - 1;
 
-/** Owned. */
+/** Mutable; do not share. */
 export class StateTable {
-  /** How many rows there are; they are numbered from 0. */
+  /** Number of rows. Row indexes start at 0. */
   size = 0;
   private readonly width: number;
   private readonly chunks: Int32Array[] = [];
-  /** Row number + 1 at the place that its hash gives, or behind it; 0: free. */
+  /** Hash buckets with linear probing. Each holds a row index + 1, or 0 if empty. */
   private places = new Int32Array(1 << 12);
 
   constructor(width: number) {
     this.width = width;
   }
 
-  /** Copies a row out. */
   read(row: number, into: Int32Array): void {
     const chunk = this.chunks[row >> CHUNK_SHIFT]!;
     const at = (row & MASK) * this.width;
     for (let i = 0; i < this.width; i++) into[i] = chunk[at + i]!;
   }
 
-  /** The row’s number where it is new; −1 − its number where it was there. */
+  /** Returns the row's index if it is new, or -1 - index if it already exists. */
   add(row: Int32Array): number {
     if (this.size * 2 >= this.places.length) this.grow();
     const mask = this.places.length - 1;
@@ -41,7 +40,7 @@ export class StateTable {
     return number;
   }
 
-  /** The row’s number; −1 where it is not there. */
+  /** Returns the row's index, or -1 if it is absent. */
   find(row: Int32Array): number {
     const mask = this.places.length - 1;
     let place = hashOf(row) & mask;

@@ -1,4 +1,4 @@
-// For the tests of this folder, and for the command that measures: small clusters, and an exploration driven to its end.
+// Small clusters and helpers for the explorer's tests and benchmark command.
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import { NO_FAULTS, type Bounds } from '../../../core/search/bounds.ts';
@@ -11,7 +11,7 @@ export interface Case {
   readonly bounds: Partial<Bounds>;
 }
 
-/** The exploration from where the scenario opens. */
+/** Prepares an exploration from the scenario's opening state. */
 export function beginAt(scenario: string, bounds: Partial<Bounds>, condition: string | null = null): Begun {
   const opened = openScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
@@ -43,7 +43,7 @@ command x=2 to n3`;
 const LEADER = `timeout n1
 run until leader n1`;
 
-/** A small cluster for each rule that can be turned off, shortly before its absence can show. */
+/** A small cluster for each rule switch, set up shortly before disabling the rule can cause a violation. */
 export const BROKEN: Readonly<Partial<Record<SwitchName, Omit<Case, 'name'>>>> = {
   'promise-before-sync': { scenario: 'cluster 3 clients=0', bounds: { candidacies: 1, crashes: 1 } },
   'vote-before-sync': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1`, bounds: { crashes: 1 } },

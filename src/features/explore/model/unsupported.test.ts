@@ -1,4 +1,3 @@
-// The explorer refuses the variants of Multi-Paxos that it cannot cover, and takes the others.
 import { expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
@@ -13,7 +12,7 @@ function refusal(options: string, more = ''): string {
   return begun.value.ok ? '' : begun.value.error;
 }
 
-it('says why it does not explore', () => {
+it('rejects unsupported Multi-Paxos variants with a reason and accepts the others', () => {
   expect(refusal('election=ble')).toMatch(/^Ballot leader election cannot/);
   expect(refusal('preferred-leader=2')).toMatch(/preferred leader cannot/);
   expect(refusal('', 'transfer to n2')).toMatch(/transfer is under way/);

@@ -1,7 +1,8 @@
-// What the explorer refuses in Multi-Paxos: rules that live on timers and acknowledgements of heartbeats, which it leaves out. Its "complete" would be wrong.
+// The explorer omits timers and heartbeat acknowledgments, so it rejects the Multi-Paxos features that depend on them. It would otherwise
+// wrongly report a complete search.
 import { isPaxos, type AnyWorld } from '../../../core/sim/world.ts';
 
-/** Null: the moment can be explored. */
+/** Returns the reason why the state cannot be explored, or null if it can. */
 export function whyUnsupported(world: AnyWorld): string | null {
   if (!isPaxos(world)) return null;
   const { config, nodes } = world;

@@ -1,5 +1,5 @@
-// What can still happen from a moment, as the page keeps it: what is asked, how far the exploration is, what it found. It has a worker of its own,
-// which is started for it and ended with it; closing the drawer leaves it at work. Loaded with the drawer.
+// Page state for the model checker: options, progress and results. Each exploration runs in its own worker and continues if the drawer is
+// closed. Loaded with the drawer.
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Fault } from '../../../core/search/bounds.ts';
@@ -13,18 +13,18 @@ import { makeExploreWorker } from '../../../ui/state/side-workers.ts';
 
 export interface ExploreAsk {
   readonly faults: Readonly<Record<Fault, number>>;
-  /** '': nothing. */
+  /** The condition to search for, or ''. */
   readonly condition: string;
 }
 
-/** The moment that is explored. */
+/** The point in the run at which an exploration starts. */
 export interface From {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
-/** What a link needs to repeat an exploration. The run and the form may have changed since. */
+/** The data that a link needs to repeat an exploration. The run and the form may have changed since. */
 export interface Explored {
   readonly trace: string;
   readonly event: EventNumber;
@@ -37,13 +37,13 @@ export interface ExploringState {
   readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
   readonly from: From | null;
   readonly frame: ExploringFrame | null;
-  /** Why it failed, a sentence. */
+  /** Error message if the exploration failed. */
   readonly error: string;
-  /** It has been told to stop, and has not yet. */
+  /** True while a stop request is pending. */
   readonly stopping: boolean;
 }
 
-/** States that are kept of one exploration in a browser: about half a gigabyte. */
+/** Maximum states per exploration in a browser, about 0.5 GB. */
 const STATES = 1_500_000;
 
 const FIRST_ASK: ExploreAsk = {
@@ -61,14 +61,14 @@ export const askFault = (fault: Fault, times: number): void =>
 
 export const askCondition = (condition: string): void => useExploring.setState(({ ask }) => ({ ask: { ...ask, condition } }));
 
-/** Seconds without a word: then the worker is taken for dead. */
+/** The worker is considered dead after this long without a message. */
 const PATIENCE = 60;
 
 const job = new SideJob<ToExplore, FromExplore>(hear, fail, PATIENCE);
-/** Rises with each exploration, and where one is given up before it began. */
+/** Incremented when an exploration starts or is canceled during setup, to detect stale async work. */
 const at = { number: 0 };
 
-/** Explores from the moment shown, which stands still for it. */
+/** Pauses the run and explores from the displayed state. */
 export async function startExploring(make = makeExploreWorker): Promise<void> {
   job.end();
   const number = ++at.number;
@@ -78,7 +78,7 @@ export async function startExploring(make = makeExploreWorker): Promise<void> {
     const { text: trace } = await engine.request('link');
     const { frame, run } = useRunState.getState();
     const branch = run?.branches.find((b) => b.current)?.id;
-    if (number !== at.number) return; // another one has begun
+    if (number !== at.number) return; // Superseded or canceled.
     if (frame === null || branch === undefined) return fail('No run is open yet');
     const { ask } = useExploring.getState();
     const { event } = frame;
@@ -90,7 +90,7 @@ export async function startExploring(make = makeExploreWorker): Promise<void> {
   }
 }
 
-/** Enough: what is known by now is the answer. */
+/** Stops the exploration and keeps the results found so far. */
 export function stopExploring(): void {
   if (!job.isRunning || useExploring.getState().stage === 'going') {
     job.end();
@@ -139,7 +139,7 @@ function tellWhoeverIsElsewhere({ histories }: ExploringFrame): void {
   });
 }
 
-/** Makes the history a branch, and plays it from the moment on. Resolves with whether it could be. */
+/** Adds the history as a branch and plays it from the fork. Resolves to whether it succeeded. */
 export async function playHistory(history: HistoryFrame, name: string): Promise<boolean> {
   const { from } = useExploring.getState();
   if (from === null) return false;

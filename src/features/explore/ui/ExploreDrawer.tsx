@@ -1,5 +1,5 @@
-// What can still happen from the moment shown: what else may come, how far the exploration is, and what it found, each with a history to be played.
-// The exploration itself is a worker's (features/explore/state/exploring.ts).
+// Drawer for the model checker, which explores the states reachable from the playhead. The exploration runs in a worker
+// (features/explore/state/exploring.ts).
 import { Link } from 'lucide-react';
 import { useExploring } from '../state/exploring.ts';
 import { copyExplorationLink } from '../../compare/state/measurement-links.ts';
@@ -15,7 +15,7 @@ import './explore.css';
 export function ExploreDrawer() {
   const exploring = useExploring();
   const earlier = useRunState((s) => s.earlierEngine);
-  // Every order is tried by today’s rules.
+  // Exploration requires the current engine.
   if (earlier !== null) return <MoveToToday version={earlier} />;
   return (
     <div className="explore">

@@ -1,4 +1,4 @@
-// What else may come beside messages in any order, and a question; begin and stop.
+// Form for an exploration's fault budgets and optional condition.
 import { Split, Square } from 'lucide-react';
 import { FAULT_WORDS, type Fault } from '../../../core/search/bounds.ts';
 import { askCondition, askFault, isExploring, startExploring, stopExploring, type ExploringState } from '../state/exploring.ts';

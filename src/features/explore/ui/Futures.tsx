@@ -1,5 +1,5 @@
-// What can still come, as a small tree: the moment, its open slots, and under each what it can hold. Each leaf has a shortest history: its steps, and
-// a way to play it as a branch.
+// Tree of exploration results: each open slot with the values that it can still hold. Each leaf has a shortest history, which can be played
+// as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { playHistory, type ExploreAsk, type From } from '../state/exploring.ts';
@@ -21,7 +21,7 @@ export function Futures({ from, frame, asked }: FuturesProps) {
   const violation = histories.find((h) => h.kind === 'violation');
   const answer = histories.find((h) => h.kind === 'condition');
   const top = useRef<HTMLElement>(null);
-  // It begins below the form, which may fill a small drawer.
+  // Scroll into view, because the form above may fill a small drawer.
   useEffect(() => {
     top.current?.scrollIntoView({ block: 'start' });
   }, []);

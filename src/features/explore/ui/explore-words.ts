@@ -1,4 +1,3 @@
-// The exploration in words: how far it is, and what it found. Sentences only.
 import { formatTime } from '../../../base/units.ts';
 import { termsOf } from '../../../core/sim/terms.ts';
 import type { ExploringState, From } from '../state/exploring.ts';
@@ -7,7 +6,7 @@ import { formatCount } from '../../../ui/kit/format.ts';
 
 type End = ExploringFrame['end'];
 
-/** What is said to whoever does not see it: changes only with the stage. */
+/** Status text for screen readers. It changes only when the stage changes. */
 export function sayStage({ stage, frame, stopping }: ExploringState): string {
   if (stopping) return 'Stopping.';
   if (stage === 'going') return 'Getting the run.';

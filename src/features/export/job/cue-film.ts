@@ -1,5 +1,4 @@
-// A film of a lecture: it goes from cue to cue, and stands at each for as long as it takes to read; a question is asked, then answered, and then one sees
-// what happens.
+// Renders a lecture as a video that pauses at each cue for reading time. A question is shown, then its answer, and then the run continues.
 import { grouped } from '../../../base/units.ts';
 import type { Say, Walker } from '../../../runtime/engines/engine.ts';
 import { FILM_PICTURES, movingPictures, stillsOf, type FilmPlan } from '../model/film.ts';
@@ -13,7 +12,7 @@ import type { Made } from './text-job.ts';
 
 const DRAWN = { width: 1280, height: 720 } as const;
 
-/** The way to the cue that comes after it; null: it is the last. */
+/** The animation to the next cue, or null for the last cue. */
 type Way = FilmPlan | null;
 
 export async function cueFilm(job: FilmJob, walk: Walker, say: Say, makeEncoder: MakeEncoder): Promise<Made> {

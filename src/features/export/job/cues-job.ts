@@ -1,4 +1,3 @@
-// Slides of a lecture: one for each cue, and one more where its question is answered; as a PDF, or as pictures in a ZIP.
 import type { Say, Walker } from '../../../runtime/engines/engine.ts';
 import { stillsOf } from '../model/film.ts';
 import { cuePicture } from '../../../core/view/picture/cue-picture.ts';
@@ -11,10 +10,10 @@ import type { Made } from './text-job.ts';
 import { ZipFile } from './zip-file.ts';
 
 const SIZE = { width: 1280, height: 720 } as const;
-/** Pixels for each unit: sharp on a projector, and on paper. */
+/** Pixels per drawing unit; high enough for projectors and print. */
 const SCALE = 2;
 
-/** What the slides are put into. */
+/** Collects slides into a PDF or ZIP file. */
 interface Binder {
   readonly extension: string;
   add(picture: SvgFile, number: string): void | Promise<void>;

@@ -1,5 +1,5 @@
-// What the page and the worker that exports say to one another. One worker does one job: it says how far it is, then gives the file, or a
-// sentence why there is none. To cancel, the page ends it.
+// Messages between the page and the export worker. Each worker runs one job: it reports progress, then returns a file or an error. The page
+// cancels a job by terminating the worker.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { Bookmark } from '../../../core/history/about.ts';
@@ -7,48 +7,47 @@ import type { FilmKind } from '../model/film.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { SvgFile } from '../../../core/view/picture/to-svg.ts';
 
-/** How pictures of a job look. */
 export interface PictureLook {
   readonly theme: 'light' | 'dark';
-  /** The log grid beside the stage. */
+  /** Whether to draw the log grid next to the stage. */
   readonly log: boolean;
 }
 
-/** The moment shown, as it is on the page. */
+/** Exports the displayed state as an image. */
 export interface PictureJob extends PictureLook {
   readonly kind: 'picture';
   readonly as: 'svg' | 'png';
-  /** Of a PNG: pixels for each of the picture's own units. */
+  /** PNG only: pixels per drawing unit. */
   readonly scale: number;
   readonly frame: Frame;
-  /** The log grid stands where the person moved it: its first slots are shown, not the last ones. */
+  /** The user has scrolled the log grid, so show its first slots instead of its last. */
   readonly logFromStart: boolean;
   readonly t: Micros;
 }
 
-/** A picture that the page has drawn already: only the file is made. */
+/** Converts an image that the page has already drawn to a file. */
 export interface DrawnJob {
   readonly kind: 'drawn';
   readonly as: 'svg' | 'png';
   readonly scale: number;
   readonly picture: SvgFile;
-  /** What the file is called beside the run's name. */
+  /** File name suffix, appended to the run's name. */
   readonly name: string;
 }
 
-/** A picture for each message, in a ZIP. */
+/** Exports a ZIP with one image per message. */
 export interface SlidesJob extends PictureLook {
   readonly kind: 'slides';
   readonly as: 'svg' | 'png';
   readonly scale: number;
-  /** Events from … to …: of a picture's moment, how many are behind it. */
+  /** Event range. Each bound is the number of events executed so far. */
   readonly from: EventNumber;
   readonly to: EventNumber;
-  /** arrive: one for each message that arrives · all: for each event at which one is sent, arrives or is lost. */
+  /** `arrive`: one image per delivered message. `all`: one per event that sends, delivers or loses a message. */
   readonly messages: 'arrive' | 'all';
 }
 
-/** A slide for each cue of a lecture, and one more where a question is answered: a PDF, or pictures in a ZIP. */
+/** Exports one slide per lecture cue, plus one per answer to a question, as a PDF or a ZIP of images. */
 export interface CuesJob {
   readonly kind: 'cues';
   readonly as: 'pdf' | 'svg' | 'png';
@@ -59,35 +58,35 @@ export interface CuesJob {
 export interface FilmJob extends PictureLook {
   readonly kind: 'film';
   readonly as: FilmKind;
-  /** It goes from cue to cue, and stands at each as long as it takes to read; absent: from event to event. */
+  /** If set, the video moves from cue to cue, pausing at each for reading time. Otherwise it covers `from` to `to`. */
   readonly cues?: readonly Bookmark[];
   readonly from: EventNumber;
   readonly to: EventNumber;
-  /** Virtual seconds per second. */
+  /** Virtual seconds per second of video. */
   readonly speed: number;
   readonly fps: number;
-  /** Of the film, in pixels; its height follows. */
+  /** Video width in pixels. The height is derived from it. */
   readonly width: number;
 }
 
-/** The run up to `to`, as a text for another tool; from `from` on where the format can begin there. */
+/** Exports the run up to `to` in another tool's text format, starting at `from` if the format allows. */
 export interface TextJob {
   readonly kind: 'text';
   readonly format: ExportId;
   readonly from: EventNumber;
   readonly to: EventNumber;
-  /** The stretch of a row of metrics. */
+  /** Time covered by one row of metrics. */
   readonly every: Micros;
 }
 
-/** The run with its bookmarks as a lesson’s text. */
+/** Exports the run and its bookmarks as lesson text. */
 export interface LessonJob {
   readonly kind: 'lesson';
 }
 
 export type Job = PictureJob | DrawnJob | SlidesJob | CuesJob | FilmJob | TextJob | LessonJob;
 
-/** A font that the page has loaded, for pictures that are not vectors. */
+/** A font loaded by the page, needed for raster images. */
 export interface FontSource {
   readonly family: string;
   readonly weight: string;
@@ -96,7 +95,7 @@ export interface FontSource {
 
 export interface ExportRequest {
   readonly title: string;
-  /** The run as a trace file's text; '' where the job needs none. */
+  /** The run as trace text, or '' if the job does not need it. */
   readonly trace: string;
   readonly job: Job;
   readonly fonts: readonly FontSource[];

@@ -1,4 +1,4 @@
-// What the exporting worker makes, as far as it needs no browser: the run followed, films frame by frame, a ZIP of pictures, lists, texts.
+// Tests the parts of the export worker that do not need a browser.
 import { strFromU8, strToU8, unzipSync, unzlibSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
@@ -31,8 +31,8 @@ function traceOf(world: string): Source {
   return { name: world, text };
 }
 
-describe('a film', () => {
-  it('shows at each of its moments what has happened by then, and nothing that has not', () => {
+describe('video export', () => {
+  it("shows exactly the events up to each frame's time", () => {
     const walk = walkOf(traceOf('leader-dies'));
     walk.to(60, quiet);
     const ahead = walk.fork();
@@ -49,7 +49,7 @@ describe('a film', () => {
     expect(frames.at(-1)!.frame.sentence).toMatch(/^[\d,]+\.\d{3} ms: /);
   });
 
-  it('leaves the walk that looked ahead where it was', () => {
+  it('does not move the original cursor when a fork advances', () => {
     const walk = walkOf(traceOf('calm'));
     walk.to(10, quiet);
     walk.fork().to(40, quiet);
@@ -57,11 +57,11 @@ describe('a film', () => {
   });
 });
 
-describe('a PDF of slides', () => {
+describe('PDF export', () => {
   const picture = (width: number, height: number): ImageData =>
     ({ width, height, data: new Uint8ClampedArray(width * height * 4).map((_, i) => (i * 7) % 256) }) as ImageData;
 
-  it('has a page for each slide, its title as text, and a list of where each object begins', async () => {
+  it('writes one page per slide, an encoded title and a valid cross-reference table', async () => {
     const pdf = new PdfFile('Führung) >> “n1”');
     for (const width of [4, 6]) pdf.add(picture(width, 3), 1280, 720);
     const text = strFromU8(new Uint8Array(await pdf.end().arrayBuffer()), true);
@@ -79,10 +79,10 @@ describe('a PDF of slides', () => {
   });
 });
 
-describe('a picture for each message', () => {
+describe('message slides', () => {
   const job = { kind: 'slides', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...LOOK } as const;
 
-  it('is a ZIP of numbered pictures and two lists, the same whenever it is made', { tags: ['slow'] }, async () => {
+  it('produces a reproducible ZIP of numbered images and two index files', { tags: ['slow'] }, async () => {
     const trace = traceOf('leader-dies');
     const make = async (): Promise<Uint8Array> =>
       new Uint8Array(await (await slidesJob(job, 'A <run>', walkOf(trace), quiet)).file.arrayBuffer());
@@ -96,7 +96,7 @@ describe('a picture for each message', () => {
     expect(strFromU8(files['index.md']!)).toContain('# A \\<run\\>');
   });
 
-  it('has more where sending counts, and none where nothing arrives', async () => {
+  it('produces more slides when sends count, and rejects a range with no deliveries', async () => {
     const trace = traceOf('leader-dies');
     const noteOf = async (messages: 'arrive' | 'all'): Promise<number> =>
       Number.parseInt((await slidesJob({ ...job, messages }, '', walkOf(trace), quiet)).note, 10);
@@ -107,20 +107,20 @@ describe('a picture for each message', () => {
   });
 });
 
-describe('lists of pictures', () => {
+describe('slide index pages', () => {
   const slide = { name: '1-event-7.svg', event: 7, at: 1500, sentence: 'n1 <b> proposes x=*1* | "y"' };
 
-  it('show what a person wrote as text', () => {
+  it('escapes user-written text', () => {
     expect(indexHtml('t', 'dark', [slide])).toContain('n1 &lt;b&gt; proposes x=*1* | &quot;y&quot;');
     expect(indexMarkdown('t', [slide])).toContain('n1 \\<b\\> proposes x=\\*1\\* \\| "y"');
     expect(indexMarkdown('t', [slide])).toContain('## 1.500 ms, event 7');
   });
 });
 
-describe('texts', () => {
+describe('text export', () => {
   const written = (job: TextJob, source: Source, say: Say = quiet): Made => textJob(job, write(source, job), say);
 
-  it('end at the event that was asked for, in every format', async () => {
+  it('ends at the requested event in every format', async () => {
     const trace = traceOf('leader-dies');
     for (const { id, extension } of EXPORTS) {
       const said: number[] = [];
@@ -129,7 +129,7 @@ describe('texts', () => {
     }
   });
 
-  it('a diagram can begin in the middle of the run', async () => {
+  it('can start a diagram in the middle of the run', async () => {
     const trace = traceOf('leader-dies');
     const diagram = async (from: number): Promise<string[]> =>
       (await written({ kind: 'text', format: 'mermaid', from, to: 120, every: 1 }, trace).file.text()).split('\n');
@@ -139,7 +139,7 @@ describe('texts', () => {
     expect(part.length).toBeLessThan(whole.length);
   });
 
-  it('a trace that cannot be read is refused in its own words', () => {
+  it("rejects an unreadable trace with the parser's error message", () => {
     const text = '{"format":"synod-trace","version":99}\n';
     expect(() => written({ kind: 'text', format: 'csv', from: 0, to: 1, every: 1 }, { name: 'x', text })).toThrow(
       /^x: .*A newer Synod wrote this file/,
@@ -147,8 +147,8 @@ describe('texts', () => {
   });
 });
 
-describe('the palette of a GIF', () => {
-  it('has every colour of the theme itself, and no more colours than a GIF', () => {
+describe('GIF palette', () => {
+  it("contains the theme's exact colors and has 256 entries", () => {
     for (const theme of ['light', 'dark'] as const) {
       const palette = paletteOf(theme);
       expect(palette.length).toBe(256);

@@ -1,4 +1,4 @@
-// The entry of the worker that exports. Wiring only.
+// Entry point of the export worker.
 import { serveExports } from './serve-exports.ts';
 
 serveExports();

@@ -1,5 +1,4 @@
-// A film of a stretch: for each of its pictures the run is executed on to that virtual moment and drawn, so that the film is exact however long
-// the making takes. An encoder takes one picture after another and gives the file.
+// Renders an event range as a video. The run is replayed to each frame's virtual time, so the result does not depend on rendering speed.
 import { grouped, formatTime } from '../../../base/units.ts';
 import type { Say, Walker } from '../../../runtime/engines/engine.ts';
 import { Captions, FILM_PICTURES, momentOf, movingPictures, picturesOf, type FilmPlan } from '../model/film.ts';
@@ -11,16 +10,16 @@ import { Refused } from '../../../runtime/host/refused.ts';
 import { makeCanvas, paintPicture, type Canvas } from './paint-marks.ts';
 import type { Made } from './text-job.ts';
 
-/** Takes pictures in order. */
+/** Encodes video frames in order. */
 export interface Encoder {
-  /** The canvas as it is now, shown for `seconds`. */
+  /** Appends the current canvas contents, shown for `seconds`. */
   add(seconds: number): Promise<void>;
   end(): Promise<Blob>;
 }
 
 export type MakeEncoder = (canvas: Canvas, job: FilmJob) => Promise<Encoder>;
 
-/** Pictures narrower than this are drawn for this width, and made smaller: letters stay large enough. */
+/** Narrower videos are drawn at this width and scaled down. */
 const LEAST_DRAWN = 960;
 const MOST_DRAWN = 1280;
 const SHAPE = 9 / 16;
@@ -57,7 +56,7 @@ export async function filmJob(job: FilmJob, title: string, walk: Walker, say: Sa
   };
 }
 
-/** From when to when; refused where there would be more pictures than anybody waits for. */
+/** Computes the video's time range. Throws if it would exceed the frame limit. */
 function planOf(walk: Walker, job: FilmJob, say: Say): FilmPlan {
   const ahead = walk.fork();
   ahead.to(job.to, say);
@@ -71,7 +70,7 @@ function planOf(walk: Walker, job: FilmJob, say: Say): FilmPlan {
   return plan;
 }
 
-/** The frames of the film in order, each with its moment and the sentence that stands below it. `end`: no event after it is shown. */
+/** Yields the video's frames in order, each with its virtual time and caption. No event after `end` is shown. */
 export function* framesOf(walk: Walker, plan: FilmPlan, end = Infinity): Generator<{ readonly frame: Frame; readonly t: number }> {
   const captions = new Captions();
   const moving = movingPictures(plan);

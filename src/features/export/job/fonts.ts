@@ -1,5 +1,5 @@
-// The page's fonts in this worker, so that pictures of pixels have the page's letters. A font that does not come is done without: the next of the
-// stack takes its place.
+// Loads the page's fonts into the worker so that raster images match the page. If a font fails to load, the next one in the font stack is
+// used.
 import type { FontSource } from './export-protocol.ts';
 
 const scope = self as unknown as { readonly fonts?: FontFaceSet };

@@ -1,5 +1,4 @@
-// A film as GIF. One palette for all pictures, made from the theme's colours and their mixtures with the grounds, so that nothing flickers; of each
-// picture only what has changed is written.
+// GIF encoder. All frames share one palette derived from the theme, which avoids flicker. Only changed pixels are written for each frame.
 import { applyPalette, GIFEncoder } from 'gifenc';
 import { COLOURS, mix, type Theme } from '../../../core/view/picture/colours.ts';
 import type { Encoder, MakeEncoder } from './film-job.ts';
@@ -10,7 +9,7 @@ const STEPS = [1, 0.8, 0.6, 0.42, 0.28, 0.16, 0.08] as const;
 const MOST_COLOURS = 255;
 const CLEAR = MOST_COLOURS;
 
-/** The theme's colours with what lies between them and the ground; the last one stands for "as it was". */
+/** Returns the theme's colors and their blends with the background. The last entry is the transparent index, used for unchanged pixels. */
 export function paletteOf(theme: Theme): Rgb[] {
   const c = COLOURS[theme];
   const inks = [c.ink, c.ink2, c.ink3, c.lineStrong, ...c.nodes, c.warn, c.bad, c.ok];
@@ -45,7 +44,7 @@ export const makeGif: MakeEncoder = (canvas, job): Promise<Encoder> => {
     add(seconds) {
       const now = applyPalette(context.getImageData(0, 0, width, height).data, solid);
       const index = last === null ? now : changed(last, now);
-      // GIF counts hundredths: what is lost by rounding is made good at the next picture.
+      // GIF delays are in hundredths of a second, so carry the rounding error to the next frame.
       shown += seconds;
       const delay = Math.round(shown * 100) * 10 - told;
       told += delay;
@@ -65,7 +64,7 @@ export const makeGif: MakeEncoder = (canvas, job): Promise<Encoder> => {
   });
 };
 
-/** What is new in a picture, everything else clear; null where nothing is. */
+/** Returns the frame with unchanged pixels made transparent, or null if nothing changed. */
 function changed(last: Uint8Array, now: Uint8Array): Uint8Array | null {
   const index = new Uint8Array(now.length);
   let any = false;

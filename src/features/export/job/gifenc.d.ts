@@ -1,4 +1,4 @@
-// The part of gifenc that is used; it comes without types.
+// Types for the parts of gifenc that are used. The package ships without types.
 declare module 'gifenc' {
   export interface FrameOptions {
     readonly palette?: readonly (readonly [number, number, number])[];

@@ -1,4 +1,4 @@
-// Two lists of the pictures of a ZIP: for a text program, and for a browser. Everything that a person wrote stands in them as text.
+// Markdown and HTML index pages for a ZIP of slides. All user-written text is escaped.
 import { formatTime, type EventNumber, type Micros } from '../../../base/units.ts';
 import { COLOURS, type Theme } from '../../../core/view/picture/colours.ts';
 import { escape } from '../../../core/view/picture/to-svg.ts';
@@ -22,7 +22,6 @@ export function indexMarkdown(title: string, slides: readonly Slide[]): string {
   );
 }
 
-/** Signs that Markdown would read. */
 const markdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>#|!]/g, (c) => `\\${c}`).replaceAll(/\s+/g, ' ');
 
 export function indexHtml(title: string, theme: Theme, slides: readonly Slide[]): string {

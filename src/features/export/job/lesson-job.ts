@@ -1,4 +1,4 @@
-// The run with its bookmarks as a lesson’s text.
+// Exports the run as lesson text, with one stop per bookmark.
 import type { Source } from '../../../runtime/engines/engine.ts';
 import { lessonText } from './lesson.ts';
 import type { Made } from './text-job.ts';

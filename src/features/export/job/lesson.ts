@@ -1,4 +1,4 @@
-// A run with bookmarks as a lesson’s text (docs/reference/lessons.md), by today’s engine: lessons are run by no other.
+// Converts a run with bookmarks to lesson text (docs/reference/lessons.md). Lessons run only on the current engine.
 import type { Source } from '../../../runtime/engines/engine.ts';
 import { engineOf } from '../../../runtime/engines/engine-of.ts';
 import { engineFor } from '../../../runtime/engines/load.ts';
@@ -7,7 +7,7 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { Refused } from '../../../runtime/host/refused.ts';
 import { openTrace } from '../../../runtime/traces/opened.ts';
 
-/** @throws Refused */
+/** Throws if the run uses a legacy engine or cannot be converted. */
 export function lessonText(source: Source): string {
   if (engineFor(engineOf(source.text)) !== ENGINE_VERSION)
     throw new Refused(`${source.name} is a run of an earlier engine. Move it to today’s engine first: lessons are run by that.`);

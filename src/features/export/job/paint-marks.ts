@@ -1,11 +1,11 @@
-// Marks on a canvas: the same picture as the SVG file, for what is made of pixels. Fonts must be there before.
+// Draws shapes on a canvas for raster exports, matching the SVG output. Fonts must be loaded first.
 import type { GroupMark, Mark, PathMark, TextMark } from '../../../core/view/picture/marks.ts';
 import { FONT, MONO, type SvgFile } from '../../../core/view/picture/to-svg.ts';
 
 export type Canvas = OffscreenCanvas;
 type Context = OffscreenCanvasRenderingContext2D;
 
-/** A canvas of the picture's size times `scale`, and how to draw on it. */
+/** Creates an offscreen canvas and its 2D context. Throws if the browser does not support them. */
 export function makeCanvas(width: number, height: number): { readonly canvas: Canvas; readonly context: Context } {
   if (typeof OffscreenCanvas === 'undefined')
     throw new Error('This browser cannot draw outside the page (OffscreenCanvas); export the picture as SVG, or use another browser.');

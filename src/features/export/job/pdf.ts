@@ -1,26 +1,26 @@
-// A PDF whose pages are pictures: one for each slide, at the slide's own size. Written page by page, so that no more than one is unpacked at a time.
-//   header · for each page: picture, what draws it, page · list of pages, catalogue, title · where each object begins
+// Writes a PDF with one image per page. Pages are compressed as they are added, so only one is uncompressed at a time.
+// Layout: header; image, content stream and page object for each page; page tree; catalog; info; cross-reference table.
 import { strToU8, zlibSync } from 'fflate';
 
-/** Numbers of the objects that are written last, since they name the others. */
+/** Reserved numbers for the objects that are written last because they refer to the others. */
 const [PAGES, CATALOGUE, INFO] = [1, 2, 3];
 
 export class PdfFile {
   private readonly title: string;
   private readonly pieces: Uint8Array<ArrayBuffer>[] = [];
   private length = 0;
-  /** Where each object begins, by its number. */
+  /** Byte offset of each object, indexed by object number. */
   private readonly begins: number[] = [0, 0, 0, 0];
   private readonly pages: number[] = [];
 
   constructor(title: string) {
     this.title = title;
-    // Bytes above 127 say that the file is not text.
+    // Bytes above 127 mark the file as binary.
     this.write('%PDF-1.7\n%');
     this.writeBytes(new Uint8Array([0xe2, 0xe3, 0xcf, 0xd3, 0x0a]));
   }
 
-  /** `width` and `height` are those of the page, in points; the picture has as many pixels as it likes. */
+  /** Adds a page of `width` by `height` points. The image may have any resolution. */
   add(picture: ImageData, width: number, height: number): void {
     const size = `/Width ${picture.width} /Height ${picture.height}`;
     const image = this.stream(
@@ -45,7 +45,7 @@ export class PdfFile {
     return new Blob(this.pieces, { type: 'application/pdf' });
   }
 
-  /** Its number. */
+  /** Writes a compressed stream object and returns its object number. */
   private stream(entries: string, bytes: Uint8Array): number {
     const packed = zlibSync(bytes, { level: 6 });
     const number = this.begins.length;
@@ -81,6 +81,6 @@ function withoutAlpha(rgba: Uint8ClampedArray): Uint8Array {
   return rgb;
 }
 
-/** Any text, as UTF-16 with its mark, in hexadecimal digits: nothing in it can be taken for a part of the file. */
+/** Encodes text as a hexadecimal UTF-16 string with a byte order mark, so it cannot be parsed as PDF syntax. */
 const textOf = (text: string): string =>
   `<FEFF${Array.from({ length: text.length }, (_, i) => text.charCodeAt(i).toString(16).padStart(4, '0')).join('')}>`;

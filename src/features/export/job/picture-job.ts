@@ -1,4 +1,4 @@
-// One picture as a file: as vectors, or as pixels.
+// Exports a single image as SVG or PNG.
 import { pictureOf, type PictureOptions } from '../../../core/view/picture/draw-picture.ts';
 import { toSvg, type SvgFile } from '../../../core/view/picture/to-svg.ts';
 import type { PictureJob } from './export-protocol.ts';
@@ -15,7 +15,6 @@ export async function printPicture(picture: SvgFile, as: 'svg' | 'png', scale: n
   return drawn(picture, scale).canvas.convertToBlob({ type: 'image/png' });
 }
 
-/** The picture as pixels. */
 export function drawn(picture: SvgFile, scale: number): ReturnType<typeof makeCanvas> {
   const made = makeCanvas(Math.round(picture.width * scale), Math.round(picture.height * scale));
   paintPicture(made.context, picture, scale);

@@ -1,5 +1,5 @@
-// The worker that exports: one request, then progress, then a file or a sentence. It knows the run from its trace's text alone, so that neither
-// the page nor the engine waits for it; the page ends it to cancel.
+// The export worker handles one request, reporting progress and then a file or an error. It works from the trace text alone, so it blocks
+// neither the page nor the engine. The page cancels by terminating the worker.
 import type { Say } from '../../../runtime/engines/engine.ts';
 import { fileName } from '../../../runtime/host/file-name.ts';
 import type { ExportRequest, FromExporter } from './export-protocol.ts';
@@ -49,7 +49,7 @@ async function make({ job, title, trace, fonts }: ExportRequest, say: Say): Prom
   return job.cues === undefined ? filmJob(job, title, walk, say, makeEncoder) : cueFilm(job, walk, say, makeEncoder);
 }
 
-/** Progress, not more often than it can be seen; the first and the last always. */
+/** Creates a throttled progress reporter. The first and last reports are always sent. */
 function makeSay(): Say {
   let last = Number.NEGATIVE_INFINITY;
   return (says, done, total) => {

@@ -1,5 +1,5 @@
-// A picture for each message of a stretch, numbered, with its sentence; in a ZIP with two lists of them. Counted first: more than a person can use
-// is refused before anything is drawn.
+// Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages. Slides are counted first so that an
+// oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
 import type { Say, Walker } from '../../../runtime/engines/engine.ts';
 import type { AnyFlight, AnyRecord } from '../../../core/sim/events.ts';
@@ -57,7 +57,7 @@ function countSlides(walk: Walker, job: SlidesJob, say: Say): number {
 
 const counts = (f: AnyFlight): boolean => f.from !== f.to && !isHeartbeat(f.message);
 
-/** Heartbeats, and what a node sends to itself, are no messages that anybody would show. */
+/** Returns whether an event gets a slide. Heartbeats and messages from a node to itself are skipped. */
 export function isSlide(record: AnyRecord, messages: SlidesJob['messages']): boolean {
   const { happening: h } = record;
   const waits = record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');

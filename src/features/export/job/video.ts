@@ -1,15 +1,15 @@
-// A film as MP4 or WebM: the browser's own encoder (WebCodecs), and a library that puts what it gives into a file. Time stamps are those of the film.
+// Encodes MP4 or WebM with WebCodecs and muxes the output with a library. Timestamps are in video time.
 import type { Encoder, MakeEncoder } from './film-job.ts';
 import { Refused } from '../../../runtime/host/refused.ts';
 
-/** In an MP4 only what slides and players open everywhere. */
+/** MP4 uses only H.264, which presentation software and players support everywhere. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8', 'av1'] } as const;
 const MIME = { mp4: 'video/mp4', webm: 'video/webm' } as const;
 const REFUSALS = {
   mp4: 'This browser cannot write MP4 (it has no encoder for H.264); export the film as WebM, or use another browser.',
   webm: 'This browser has no encoder for WebM (VP9, VP8 or AV1); export the film as GIF, or use another browser.',
 } as const;
-/** Bits for each pixel and second of a drawing that moves little, at 30 pictures a second. */
+/** Bits per pixel per second, suited to a mostly static drawing at 30 fps. */
 const BITS_PER_PIXEL = 4;
 const KEYFRAME_SECONDS = 2;
 
@@ -23,7 +23,7 @@ export const makeVideo: MakeEncoder = async (canvas, job): Promise<Encoder> => {
   const codec = CODECS[as].find((_, i) => fits[i] === true);
   if (codec === undefined) throw new Refused(REFUSALS[as]);
   const target = new BufferTarget();
-  // Its index first, so that it plays while it comes over a network.
+  // Put the index first so that the file can play while downloading.
   const format = as === 'mp4' ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat();
   const output = new Output({ format, target });
   const source = new CanvasSource(canvas, { codec, bitrate, keyFrameInterval: KEYFRAME_SECONDS, latencyMode: 'quality' });
@@ -32,7 +32,7 @@ export const makeVideo: MakeEncoder = async (canvas, job): Promise<Encoder> => {
   let at = 0;
   return {
     async add(seconds) {
-      // A long last picture is told in several, since players stop at the beginning of the last one.
+      // Repeat a long frame, because players stop at the start of the last frame.
       for (let left = Math.round(seconds * job.fps); left > 0; left--) {
         await source.add(at / job.fps, 1 / job.fps);
         at++;

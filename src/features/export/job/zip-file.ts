@@ -1,4 +1,4 @@
-// A ZIP that grows piece by piece, so that its files are never in memory all at once.
+// Streaming ZIP writer, so that the files are never all in memory at once.
 import { Zip, ZipDeflate, ZipPassThrough } from 'fflate';
 
 export class ZipFile {
@@ -10,7 +10,7 @@ export class ZipFile {
 
   add(name: string, bytes: Uint8Array, packs: boolean): void {
     const entry = packs ? new ZipDeflate(name, { level: 6 }) : new ZipPassThrough(name);
-    // The same pictures make the same file, whenever it is made.
+    // A fixed timestamp makes the archive reproducible.
     entry.mtime = '1980-01-01T12:00:00';
     this.zip.add(entry);
     entry.push(bytes, true);

@@ -1,4 +1,3 @@
-// A film's own time: exact at both ends, one picture after another, and sentences that can be read.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Captions, HOLD_SECONDS, momentOf, movingPictures, picturesOf, secondsOf, type Caption } from './film.ts';
@@ -10,8 +9,8 @@ const plan = fc.record({
   fps: fc.constantFrom(5, 10, 20, 24, 30, 60),
 });
 
-describe('a film', () => {
-  it('begins at its first moment, ends at its last, and never goes back', () => {
+describe('video timing', () => {
+  it('starts at the start time, ends at the end time, and is monotonic', () => {
     fc.assert(
       fc.property(plan, ({ from, length, speed, fps }) => {
         const p = { from, to: from + length, speed, fps };
@@ -25,7 +24,7 @@ describe('a film', () => {
     );
   });
 
-  it('shows 200 ms at a twentieth in four seconds, and holds the last picture', () => {
+  it('plays 200 ms in four seconds at 1/20 speed and holds the last frame', () => {
     const p = { from: 1_000_000, to: 1_200_000, speed: 0.05, fps: 30 };
     expect(movingPictures(p)).toBe(121);
     expect(picturesOf(p)).toBe(121 + HOLD_SECONDS * 30);
@@ -33,11 +32,11 @@ describe('a film', () => {
   });
 });
 
-describe('sentences below a film', () => {
+describe('video captions', () => {
   const say = (text: string, interest: Caption['interest'] = 'notable'): Caption => ({ at: 0, text, interest });
   const shownAt = (c: Captions, seconds: number): string | undefined => c.at(seconds)?.text;
 
-  it('stay long enough to be read; of those that came meanwhile the newest follows', () => {
+  it('keeps a caption long enough to read, then shows the newest pending caption', () => {
     const c = new Captions();
     c.say(say('first'));
     expect(shownAt(c, 0)).toBe('first');
@@ -47,7 +46,7 @@ describe('sentences below a film', () => {
     expect(shownAt(c, 2)).toBe('third');
   });
 
-  it('a landmark comes at once, and is not pushed away by what is only notable', () => {
+  it('shows a landmark immediately and does not replace it with a notable caption', () => {
     const c = new Captions();
     c.say(say('first'));
     expect(shownAt(c, 0)).toBe('first');
@@ -56,7 +55,7 @@ describe('sentences below a film', () => {
     expect(shownAt(c, 0.1)).toBe('n1 crashes');
   });
 
-  it('routine is told where nothing else has been for a while', () => {
+  it('shows a routine caption only after the current caption is stale', () => {
     const c = new Captions();
     c.say(say('first'));
     expect(shownAt(c, 0)).toBe('first');

@@ -1,5 +1,5 @@
-// A film's own time: which virtual moment each of its pictures shows, and which sentence stands below it and for how long. Numbers only; the same
-// for every encoder, and told to the person before anything is drawn.
+// Video timing: maps video frames to virtual time and schedules captions. Independent of the encoder, so the duration can be shown before
+// rendering starts.
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/about.ts';
 import type { CueShown } from '../../../core/view/picture/cue-picture.ts';
@@ -7,36 +7,36 @@ import type { CueShown } from '../../../core/view/picture/cue-picture.ts';
 export interface FilmPlan {
   readonly from: Micros;
   readonly to: Micros;
-  /** Virtual seconds per second. */
+  /** Virtual seconds per second of video. */
   readonly speed: number;
   readonly fps: number;
 }
 
-/** The last picture stands for so long, so that a film that begins again does not do so in the middle of a look. */
+/** How long the last frame is held, so that a looping video does not restart abruptly. */
 export const HOLD_SECONDS = 1.5;
 
 const MICROS = 1_000_000;
 
-/** Pictures that move, the last of them at `to`. */
+/** Number of video frames excluding the final hold. The last frame shows time `to`. */
 export const movingPictures = ({ from, to, speed, fps }: FilmPlan): number => Math.ceil(((to - from) * fps) / (speed * MICROS) - 1e-9) + 1;
 
-/** All pictures, with those of the hold. */
+/** Number of video frames including the final hold. */
 export const picturesOf = (plan: FilmPlan): number => movingPictures(plan) + Math.round(HOLD_SECONDS * plan.fps);
 
 export const secondsOf = (plan: FilmPlan): number => picturesOf(plan) / plan.fps;
 
-/** The virtual moment of the k-th picture. */
+/** Returns the virtual time shown by video frame `k`. */
 export const momentOf = ({ from, to, speed, fps }: FilmPlan, k: number): Micros =>
   Math.min(to, from + Math.floor((k * speed * MICROS) / fps));
 
 export type FilmKind = 'mp4' | 'webm' | 'gif';
 
-/** More would take longer to make than anybody waits, or make a file that no slide opens. */
+/** Frame limit per format. Longer videos take too long to encode or are too large for presentation software. */
 export const FILM_PICTURES: Readonly<Record<FilmKind, number>> = { mp4: 9000, webm: 9000, gif: 900 };
-/** The same of pictures in a ZIP. */
+/** Maximum number of images in a ZIP export, per format. */
 export const SLIDE_PICTURES = { svg: 1000, png: 300 } as const;
 
-/** A cue as it stands still in a film: what is read, and for how long. */
+/** A pause in the video that displays a cue for `seconds`. */
 export interface Still {
   readonly shown: CueShown;
   readonly seconds: number;
@@ -49,7 +49,7 @@ const CHARACTERS_A_SECOND = 16;
 const readingOf = (...texts: readonly string[]): number =>
   Math.round(Math.min(MOST_READING, LEAST_READING + texts.join(' ').length / CHARACTERS_A_SECOND));
 
-/** First its sentence and its question; then, where it asks something, the answer. */
+/** Returns the stills for a cue: its title and question, followed by the answer if there is a question. */
 export function stillsOf({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly Still[] {
   const shown = { sentence: title, question: question ?? null, revealed: false };
   if (question === undefined) return [{ shown, seconds: readingOf(title) }];
@@ -60,18 +60,21 @@ export function stillsOf({ title, question }: Pick<Bookmark, 'title' | 'question
   ];
 }
 
-/** A sentence that could stand below. */
+/** An event description that may be shown as a video caption. */
 export interface Caption {
   readonly at: Micros;
   readonly text: string;
   readonly interest: 'routine' | 'notable' | 'landmark';
 }
 
-/** A sentence stays for so long, so that it can be read; a landmark takes its place at once, a routine event only after a while. */
+/** Minimum display time of a caption. A landmark replaces it immediately; a routine event waits for `STALE_SECONDS`. */
 const READ_SECONDS = 1.6;
 const STALE_SECONDS = 3;
 
-/** Which sentence is shown at each moment: the newest notable one, but none for less than it takes to read it, and none for ever. */
+/**
+ * Chooses the caption for each video frame. Prefers the newest notable event, keeps each caption long enough to read, and replaces stale
+ * captions.
+ */
 export class Captions {
   private shown: Caption | null = null;
   private since = Number.NEGATIVE_INFINITY;
@@ -83,7 +86,7 @@ export class Captions {
     else if (this.next?.interest !== 'landmark' || caption.interest === 'landmark') this.next = caption;
   }
 
-  /** At so many seconds of the film. */
+  /** Returns the caption to show at the given video time. */
   at(seconds: number): Caption | null {
     const { next, shown, routine } = this;
     const age = seconds - this.since;

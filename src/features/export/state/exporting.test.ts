@@ -1,4 +1,3 @@
-// The page's end of an export: progress, a file, a refusal, a cancel; one at a time, and told to whoever has closed the dialog.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ExportRequest, FromExporter, Job } from '../job/export-protocol.ts';
 import { useChoices } from '../../../ui/state/choices.ts';
@@ -50,7 +49,7 @@ afterEach(() => {
 });
 
 describe('an export', () => {
-  it('gives the worker the run, says how far it is, and ends with a file', async () => {
+  it('sends the run to the worker, reports progress and downloads the file', async () => {
     const worker = await begin();
     expect(worker.heard).toMatchObject([{ trace: 'the trace', job: JOB }]);
     worker.say({ type: 'progress', says: 'Drawing', done: 3, total: 9 });
@@ -60,7 +59,7 @@ describe('an export', () => {
     expect([worker.ended, downloads, notices()]).toEqual([true, ['run.csv'], []]);
   });
 
-  it('is refused in the worker’s words; another choice takes them away', async () => {
+  it("shows the worker's error until an option changes", async () => {
     const worker = await begin();
     worker.say({ type: 'refused', error: 'There would be 2,000 pictures.' });
     expect([worker.ended, stage()]).toEqual([true, { stage: 'failed', error: 'There would be 2,000 pictures.' }]);
@@ -68,14 +67,14 @@ describe('an export', () => {
     expect(stage()).toEqual({ stage: 'idle' });
   });
 
-  it('is said in a notice where the dialog is closed by then', async () => {
+  it('shows a notice on completion if the dialog is closed', async () => {
     const worker = await begin();
     useChoices.setState({ dialog: null });
     worker.say({ type: 'done', name: 'run.csv', file: new Blob([]), note: '' });
     expect(notices()).toEqual(['Exported as run.csv']);
   });
 
-  it('cancelled, it leaves nothing behind, and another begins at once', async () => {
+  it('ignores a canceled worker and allows a new export immediately', async () => {
     const first = await begin();
     cancelExport();
     expect([first.ended, stage()]).toEqual([true, { stage: 'idle' }]);
@@ -86,7 +85,7 @@ describe('an export', () => {
     expect(downloads).toEqual(['run.csv']);
   });
 
-  it('cancelled while the engine is asked, it never begins', async () => {
+  it('never starts a worker if canceled while fetching the run', async () => {
     let give: (value: never) => void = () => undefined;
     vi.spyOn(engine, 'request').mockReturnValue(new Promise((resolve) => (give = resolve)));
     const make = vi.fn(() => new FakeWorker());
@@ -97,7 +96,7 @@ describe('an export', () => {
     expect([make.mock.calls.length, stage()]).toEqual([0, { stage: 'idle' }]);
   });
 
-  it('one at a time', async () => {
+  it('does not start while another is running', async () => {
     await begin();
     const make = vi.fn(() => new FakeWorker());
     await startExport(JOB, make);
@@ -105,7 +104,7 @@ describe('an export', () => {
     expect([make.mock.calls.length, stage().stage]).toEqual([0, 'working']);
   });
 
-  it('what goes wrong is a sentence', async () => {
+  it('reports failures as error messages', async () => {
     await startOnPage(() => Promise.reject(new Error('The template is not beside this page.')));
     expect(stage()).toEqual({ stage: 'failed', error: 'The template is not beside this page.' });
     const worker = await begin();

@@ -1,5 +1,5 @@
-// An export as the page keeps it: what is asked, how far it is, what came of it. Each has a worker of its own, which is started for it and ended
-// with it; closing the dialog leaves it at work, and a notice says when the file is there. Loaded with the dialog.
+// Page state for exports: options, progress and result. Each export runs in its own worker and continues if the dialog is closed, in which
+// case a notice reports the result. Loaded with the dialog.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
@@ -15,26 +15,26 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 export type FormatId = 'picture' | 'diagram' | 'cues' | 'slides' | 'film' | 'page' | 'lesson' | ExportId;
 
-/** What was chosen in the dialog, kept while the page is open. */
+/** Options chosen in the export dialog, retained while the page is open. */
 export interface ExportAsk {
   readonly format: FormatId;
   readonly pictureAs: 'svg' | 'png';
   readonly cuesAs: 'pdf' | 'svg' | 'png';
   readonly filmAs: FilmKind;
-  /** A film goes from cue to cue, where there are any, or from event to event. */
+  /** Whether a video follows the lecture cues, if there are any, or an event range. */
   readonly filmFrom: 'cues' | 'events';
   readonly scale: 1 | 2 | 3;
-  /** Null: as the page is. */
+  /** Null uses the page's theme. */
   readonly theme: 'light' | 'dark' | null;
   readonly log: boolean;
-  /** Of the space–time diagram, what was in view there; null: a few round trips around the moment shown. */
+  /** Time range of the space-time diagram. Null means a few round trips around the displayed time. */
   readonly span: { readonly from: Micros; readonly to: Micros } | null;
   readonly messages: 'arrive' | 'all';
-  /** Null: as the page plays. */
+  /** Null uses the page's playback speed. */
   readonly speed: number | null;
   readonly fps: Readonly<Record<FilmKind, number>>;
   readonly width: Readonly<Record<FilmKind, number>>;
-  /** Microseconds. */
+  /** Time covered by one row of metrics, in microseconds. */
   readonly every: number;
   readonly opensAt: 'shown' | 'start';
   readonly embed: boolean;
@@ -76,17 +76,17 @@ export function changeExport(change: Partial<ExportAsk>): void {
   useExporting.setState((s) => ({ ask: { ...s.ask, ...change }, now: s.now.stage === 'working' ? s.now : { stage: 'idle' } }));
 }
 
-/** The worker at work, and the number of the export: one that was cancelled must not go on when what it waited for comes. */
+/** The running worker, and a counter that stops a canceled export from resuming after an `await`. */
 const under = { way: null as ExportWorker | null, number: 0 };
 
-/** Starts the job in a worker of its own. What goes wrong is said in the dialog, and, where that is closed, in a notice. */
+/** Starts the job in a new worker. Errors are shown in the dialog, or in a notice if it is closed. */
 export async function startExport(job: Job, make: () => ExportWorker = makeExportWorker): Promise<void> {
   if (useExporting.getState().now.stage === 'working') return;
   const number = ++under.number;
   say({ stage: 'working', says: 'Asking the engine for the run', done: 0, total: 0 });
   try {
     const { text: trace } = job.kind === 'picture' || job.kind === 'drawn' ? { text: '' } : await engine.request('save');
-    if (number !== under.number) return; // cancelled meanwhile
+    if (number !== under.number) return; // Canceled while waiting.
     const worker = make();
     under.way = worker;
     worker.onmessage = ({ data }) => hear(worker, data);
@@ -100,7 +100,7 @@ export async function startExport(job: Job, make: () => ExportWorker = makeExpor
   }
 }
 
-/** The run as a page that stands alone, or whatever else is made on this thread at once. */
+/** Runs an export on the main thread, such as a standalone page. */
 export async function startOnPage(
   make: () => Promise<{ readonly name: string; readonly file: Blob; readonly note: string }>,
 ): Promise<void> {
@@ -115,7 +115,7 @@ export async function startOnPage(
   }
 }
 
-/** Ends the work where it stands. Nothing is written. */
+/** Cancels the export without writing a file. */
 export function cancelExport(): void {
   under.way?.terminate();
   under.way = null;

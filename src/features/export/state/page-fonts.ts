@@ -1,8 +1,8 @@
-// The fonts that the page was given, by their addresses, for a worker that draws with the same letters: read from the page's own style sheets, so
-// that they are named in one place. Only those for Latin letters.
+// Lists the URLs of the page's Latin fonts, so that a worker can draw with the same fonts. They are read from the style sheets to keep a
+// single definition.
 import type { FontSource } from '../job/export-protocol.ts';
 
-/** However a build has written the first 256 characters. */
+/** Matches the `unicode-range` of the first 256 code points, in any notation that a build may produce. */
 const LATIN = /U\+(0{1,4}-0{0,2}FF|\?\?)/i;
 const SOURCE = /url\((["']?)(.*?)\1\)/;
 
@@ -10,7 +10,7 @@ export function pageFonts(): FontSource[] {
   return [...document.styleSheets].flatMap((sheet) => rulesOf(sheet).flatMap((rule) => fontOf(rule, sheet.href ?? document.baseURI)));
 }
 
-/** None, where the sheet is from elsewhere and may not be read. */
+/** Returns no rules for a cross-origin style sheet, which cannot be read. */
 function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
   try {
     return [...sheet.cssRules];

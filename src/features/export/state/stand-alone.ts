@@ -1,16 +1,16 @@
-// The run as a stand-alone page: the template lies beside the app's page and is fetched when it is asked for; a stand-alone page is its own.
+// Exports a run as a standalone page. The template is fetched on demand from the app's folder; a standalone page uses its own source.
 import type { EventNumber } from '../../../base/units.ts';
 import { fillPage, TEMPLATE_NAME } from '../../../core/trace/stand-alone.ts';
 import { alone } from '../../../ui/state/alone.ts';
 
 export interface StandAloneOptions {
-  /** The moment at which the page opens and stands still; null: it opens at the start, and plays. */
+  /** Event at which the page opens, paused. If null, the page plays from the start. */
   readonly event?: EventNumber | null;
-  /** It opens with stage and time only, for slides. */
+  /** Shows only the stage and the timeline, for embedding in slides. */
   readonly embed?: boolean;
 }
 
-/** One HTML file that plays the trace anywhere, from a file as well. @throws with a sentence where the template cannot be had */
+/** Builds a self-contained HTML file that plays the trace. Throws a user-facing error if the template cannot be loaded. */
 export async function makeStandAlone(trace: string, title: string, options: StandAloneOptions = {}): Promise<Blob> {
   const template = alone?.source ?? (await fetchTemplate());
   const filled = fillPage(template, { trace, title, event: options.event ?? null, embed: options.embed ?? false });

@@ -1,4 +1,4 @@
-// Slides and a film from the cues of a lecture: what comes of them, and a look at the first.
+// Export options and preview for slides and videos made from a lecture's cues.
 import { useMemo } from 'react';
 import type { Bookmark } from '../../../core/history/about.ts';
 import { changeExport, useExporting } from '../state/exporting.ts';
@@ -66,7 +66,7 @@ export function CueFilmFields({ speed, cues }: CuesProps & { readonly speed: num
   );
 }
 
-/** It stands at each cue, and plays on to the next. */
+/** Describes the estimated length of a video that pauses at each cue and plays to the next. */
 function useLength(cues: readonly Bookmark[], speed: number): string {
   const { filmAs: as, fps } = useExporting((s) => s.ask);
   const placed = useRunState((s) => s.run?.bookmarks ?? []);
@@ -78,7 +78,7 @@ function useLength(cues: readonly Bookmark[], speed: number): string {
   return seconds <= most ? length : `${length} At most ${formatCount(Math.floor(most))} are made: choose a higher speed.`;
 }
 
-/** The slide of the cue whose moment is shown, where one is. */
+/** Previews the slide of the cue at the playhead, if there is one. */
 export function CuePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
   const cue = cues.find((c) => c.event === frame.event);
   const picture = useMemo(

@@ -1,4 +1,4 @@
-// The run as something else: pictures, a film, a page, or a text for another tool. What is exported, how, how far it is, and what came of it.
+// Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { useDeferredValue, useMemo, useState } from 'react';
 import { bookmarkOf } from '../../../core/history/about.ts';
 import { bookmarksOnWay } from '../../../ui/state/bookmarks-on-way.ts';
@@ -154,7 +154,7 @@ function Options({ chosen, title, tip, fromStart, onRange }: OptionsProps) {
 
 const Film = ({ chosen }: { readonly chosen: Chosen }) => <FilmFields speed={chosen.speed} times={useTimes(chosen.range)} />;
 
-/** Drawn after everything else: choices must not wait for it. */
+/** The preview is deferred so that it does not slow down the controls. */
 function Preview({ chosen: { ask, theme, frame, t, logFromStart }, title }: { readonly chosen: Chosen; readonly title: string }) {
   const look = useMemo(() => ({ title, theme, log: ask.log, t, logFromStart }), [title, theme, ask.log, t, logFromStart]);
   const later = useDeferredValue<typeof look | null>(look, null);

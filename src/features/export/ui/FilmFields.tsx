@@ -1,4 +1,4 @@
-// How a film is made: its kind, speed, pictures per second and size, and how long it will be.
+// Video export options: format, speed, frame rate and size, with the resulting duration.
 import { useEffect } from 'react';
 import type { Micros } from '../../../base/units.ts';
 import { changeExport, useExporting } from '../state/exporting.ts';
@@ -25,7 +25,7 @@ const KIND_SAYS: Readonly<Record<FilmKind, string>> = {
   gif: 'Plays everywhere, again and again; 256 colours, and larger.',
 };
 
-/** `length`: what the film will be, in a sentence. */
+/** `length` is a sentence that describes the video's duration. */
 export function FilmLook({ speed, length }: { readonly speed: number; readonly length: string }) {
   const { filmAs: as, fps, width } = useExporting((s) => s.ask);
   useEffect(() => void withoutMp4(), []);
@@ -72,7 +72,7 @@ export function FilmLook({ speed, length }: { readonly speed: number; readonly l
 
 const virtualText = (speed: number): string => (speed >= 1 ? `${speed} s` : `${Math.round(speed * 1000)} ms`);
 
-/** What the film will be, or why there will be none. */
+/** Describes the video's duration and frame count, with a warning if it exceeds the limit. */
 function lengthText(times: FilmFieldsProps['times'], speed: number, fps: number, as: FilmKind): string {
   if (times === null) return 'How long it will be is being asked.';
   const plan = { ...times, speed, fps };
@@ -83,14 +83,14 @@ function lengthText(times: FilmFieldsProps['times'], speed: number, fps: number,
     : `${length} At most ${formatCount(FILM_PICTURES[as])} are made: choose fewer events, or a higher speed.`;
 }
 
-/** Null: the browser has an encoder. */
+/** Returns a warning if the browser has no video encoder, otherwise null. */
 const whyNoVideo = (): string | null =>
   typeof VideoEncoder === 'undefined' ? 'This browser has no video encoder (WebCodecs): GIF is made everywhere.' : null;
 
-/** H.264, as it is needed for the least of the films. */
+/** H.264 configuration for the smallest video size. */
 const H264 = { codec: 'avc1.42001f', width: 1280, height: 720 } as const;
 
-/** Where the browser writes no MP4, WebM is offered first. */
+/** Switches to WebM if the browser cannot encode MP4. */
 async function withoutMp4(): Promise<void> {
   if (typeof VideoEncoder === 'undefined' || useExporting.getState().ask.filmAs !== 'mp4') return;
   const can = await VideoEncoder.isConfigSupported(H264).catch(() => null);

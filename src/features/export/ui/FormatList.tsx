@@ -1,4 +1,4 @@
-// The formats to choose from, each with its sentence: a list beside the options, or, where there is no room for one, a list that opens.
+// Export format pickers: a radio list, or a select for narrow screens.
 import { RadioGroup } from 'radix-ui';
 import { changeExport, useExporting, type FormatId } from '../state/exporting.ts';
 import { Select } from '../../../ui/kit/Choose.tsx';

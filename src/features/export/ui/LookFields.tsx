@@ -1,10 +1,10 @@
-// How pictures look: as vectors or pixels, how many of them, light or dark, with the log or without.
+// Image export options: format, scale, theme and whether to include the log.
 import { changeExport, useExporting } from '../state/exporting.ts';
 import { SLIDE } from '../../../core/view/picture/draw-picture.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
-/** `size`: of the picture in its own units. */
+/** `size` is the image size before scaling. */
 export function VectorOrPixels({ size = SLIDE }: { readonly size?: { readonly width: number; readonly height: number } }) {
   const { pictureAs, scale } = useExporting((s) => s.ask);
   return (

@@ -1,11 +1,11 @@
-// The picture as it will be, drawn from the same marks as the file.
+// Previews an image from the same shapes as the exported file.
 import { useId } from 'react';
 import type { Mark, PathMark, TextMark } from '../../../core/view/picture/marks.ts';
 import { FONT, MONO, type SvgFile } from '../../../core/view/picture/to-svg.ts';
 
 interface Shown {
   readonly picture: SvgFile;
-  /** The class that says how large it is. */
+  /** CSS class that sets the preview's size. */
   readonly look?: string;
 }
 
@@ -19,7 +19,7 @@ export function PicturePreview({ picture, look = 'export-preview' }: Shown) {
   );
 }
 
-// Marks have no names: their order is all that tells them apart, and the whole is drawn anew when anything changes.
+// Shapes have no IDs, so they are keyed by index. Any change redraws the whole image.
 const Marks = ({ marks }: { readonly marks: readonly Mark[] }) => marks.map((mark, i) => <OneMark key={i} mark={mark} />);
 
 function OneMark({ mark }: { readonly mark: Mark }) {

@@ -1,4 +1,4 @@
-// How far an export is, and what came of it: in the dialog's foot, spoken as it changes.
+// Export progress and result, shown in the dialog footer and announced to screen readers.
 import { cancelExport, useExporting, type ExportStage } from '../state/exporting.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';

@@ -1,4 +1,4 @@
-// From which event to which, and three ways to say it at once.
+// Inputs for the range of events to export, with three presets.
 import { useEffect, useState } from 'react';
 import { engine } from '../../../ui/state/engine.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
@@ -11,7 +11,7 @@ interface RangeFieldsProps {
   readonly range: EventRange;
   readonly shown: number;
   readonly tip: number;
-  /** The beginning can be chosen as well. */
+  /** Whether the start of the range is editable. */
   readonly both: boolean;
   readonly onChange: (range: EventRange) => void;
 }
@@ -47,7 +47,7 @@ export function RangeFields({ range, shown, tip, both, onChange }: RangeFieldsPr
   );
 }
 
-/** When the events were; null until the engine has said it. */
+/** Returns the virtual times of the range's ends, or null while they are loading. */
 export function useTimes({ from, to }: EventRange): { readonly from: Micros; readonly to: Micros } | null {
   const [times, setTimes] = useState<{ readonly range: string; readonly from: Micros; readonly to: Micros } | null>(null);
   const range = `${from} ${to}`;
@@ -57,7 +57,7 @@ export function useTimes({ from, to }: EventRange): { readonly from: Micros; rea
       .then(([a, b]) => {
         if (!state.gone) setTimes({ range: `${from} ${to}`, from: a, to: b });
       })
-      // Refused or lost: without times there is no estimate, and the export itself will say what is wrong.
+      // On failure there is no estimate. The export itself will report the error.
       .catch(() => undefined);
     return () => {
       state.gone = true;
@@ -66,13 +66,13 @@ export function useTimes({ from, to }: EventRange): { readonly from: Micros; rea
   return times?.range === range ? times : null;
 }
 
-/** The time of the moment after so many events. */
+/** Returns the virtual time after `event` events. */
 async function timeOf(event: number): Promise<Micros> {
   if (event === 0) return 0;
   const [last] = await engine.request('events', { from: event - 1, count: 1 });
   return last?.at ?? 0;
 }
 
-/** `402.730 to 745.918 ms`. */
+/** Example: `402.730 to 745.918 ms`. */
 export const timesText = (times: { readonly from: Micros; readonly to: Micros }): string =>
   `${formatTime(times.from)} to ${formatTime(times.to)} ms`;

@@ -1,4 +1,4 @@
-// From what was chosen in the dialog to the job that the worker gets; and how a run becomes a page that stands alone.
+// Converts the export dialog's settings into a worker job or a standalone page.
 import { engine } from '../../../ui/state/engine.ts';
 import type { ExportAsk } from '../state/exporting.ts';
 import type { Micros } from '../../../base/units.ts';
@@ -13,18 +13,18 @@ export interface Chosen {
   readonly range: EventRange;
   readonly theme: 'light' | 'dark';
   readonly speed: number;
-  /** The moment shown when the dialog was opened. */
+  /** Frame at the playhead when the dialog opened. */
   readonly frame: Frame;
   readonly t: Micros;
-  /** The log grid had been moved there. */
+  /** True if the user had scrolled the log grid, so that the image keeps that position. */
   readonly logFromStart: boolean;
-  /** Drawn where it is asked for, once its stretch of the run has come. */
+  /** Space-time diagram. Null unless that format is selected and its data has loaded. */
   readonly diagram: SvgFile | null;
-  /** Of the branch that is shown. */
+  /** Cues of the current branch. */
   readonly cues: readonly Bookmark[];
 }
 
-/** Null: not a job of the worker's, or not ready yet. */
+/** Returns null if the format does not use the worker, or its data is not ready. */
 export function jobOf({ ask, range, theme, speed, frame, t, logFromStart, diagram, cues }: Chosen): Job | null {
   const look = { theme, log: ask.log };
   const { pictureAs, scale, filmAs } = ask;
@@ -57,10 +57,10 @@ export function jobOf({ ask, range, theme, speed, frame, t, logFromStart, diagra
   }
 }
 
-/** Whether the film goes from cue to cue. */
+/** Whether the video is built from cues rather than from an event range. */
 export const isOfCues = ({ filmFrom }: ExportAsk, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
 
-/** The run at hand as one HTML file. */
+/** Builds a standalone HTML file of the open run. */
 export async function makePage(
   { ask, frame }: Chosen,
   title: string,

@@ -1,4 +1,4 @@
-// What the dialog offers, in its order: pictures first, then what other tools read. One sentence each: what it is for, and what opens it.
+// Export formats in dialog order, each with a one-sentence description.
 import type { FormatId } from '../state/exporting.ts';
 import { EXPORTS } from '../../../core/trace/exports/formats.ts';
 
@@ -60,18 +60,18 @@ export const FORMATS: readonly FormatGroup[] = [
 
 export const PICTURES: ReadonlySet<string> = new Set(['picture', 'diagram', 'cues', 'slides', 'film']);
 
-/** Those that begin with the run, because what reads them needs its beginning. */
+/** Formats that must start at the first event, because the tools that read them need the whole prefix. */
 export const FROM_THE_START: ReadonlySet<string> = new Set(EXPORTS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
 
 export const ALL_FORMATS: readonly OfferedFormat[] = FORMATS.flatMap((g) => g.formats);
 
-/** Speeds of a film: virtual seconds per second. */
+/** Video speeds, in virtual seconds per second. */
 export const FILM_SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100] as const;
 
 export const FILM_FPS = { mp4: [24, 30, 60], webm: [24, 30, 60], gif: [5, 10, 20] } as const;
-/** In pixels across, at 16 : 9. */
+/** Video widths in pixels, at 16:9. */
 export const FILM_WIDTHS = { mp4: [1280, 1920, 2560], webm: [1280, 1920, 2560], gif: [640, 800, 1280] } as const;
 
-/** The nearest of some values, by factors. */
+/** Returns the value closest to `target` on a logarithmic scale. */
 export const nearestOf = (values: readonly number[], wanted: number): number =>
   values.reduce((best, v) => (Math.abs(Math.log(v / wanted)) < Math.abs(Math.log(best / wanted)) ? v : best));

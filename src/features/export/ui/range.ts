@@ -1,4 +1,3 @@
-// From which event to which: what is offered, and what is refused. Numbers only.
 import type { EventNumber } from '../../../base/units.ts';
 
 export interface EventRange {
@@ -6,15 +5,15 @@ export interface EventRange {
   readonly to: EventNumber;
 }
 
-/** Events that a person can look through: what is offered first. */
+/** Default range length, short enough to review by hand. */
 const A_WHILE = 120;
 
-/** The last of what led to the moment shown. */
+/** Returns the default range, which ends at the playhead. */
 export const rangeBefore = (shown: EventNumber): EventRange => ({ from: Math.max(0, shown - A_WHILE), to: shown });
 
 export const wholeRun = (tip: EventNumber): EventRange => ({ from: 0, to: tip });
 
-/** A range within the branch; where the numbers cross, the other one gives way. */
+/** Applies a change, clamped to the branch. If the ends cross, the unchanged end moves to match. */
 export function changeRange(range: EventRange, change: Partial<EventRange>, tip: EventNumber): EventRange {
   const from = Math.max(0, Math.min(change.from ?? range.from, tip));
   const to = Math.max(0, Math.min(change.to ?? range.to, tip));

@@ -1,4 +1,4 @@
-// The space–time diagram as a picture: its stretch of the run is asked for when the dialog wants it, and drawn as on the page.
+// Fetches and draws the space-time diagram for export.
 import { useEffect, useMemo, useState } from 'react';
 import type { Micros } from '../../../base/units.ts';
 import { useChoices } from '../../../ui/state/choices.ts';
@@ -18,12 +18,12 @@ interface Wanted {
   readonly title: string;
 }
 
-/** Null while it is not asked for, or not there yet. */
+/** Returns null unless the diagram format is selected and its data has loaded. */
 export function useDiagramPicture({ ask, frame, t, theme, title }: Wanted): SvgFile | null {
   const wanted = ask.format === 'diagram';
   const { heartbeats, clients: unfolded } = useChoices((c) => c.diagram);
   const [{ from, to }] = useState(() => ask.span ?? firstSpan(frame.config, t));
-  // What was in view counts for the dialog that was opened with it, not for the next one.
+  // The requested time range applies only to this dialog, so clear it on close.
   useEffect(() => () => useExporting.setState((s) => ({ ask: { ...s.ask, span: null } })), []);
   const [stretch, setStretch] = useState<SpaceTime | null>(null);
   useEffect(() => {
@@ -31,13 +31,13 @@ export function useDiagramPicture({ ask, frame, t, theme, title }: Wanted): SvgF
     let stale = false;
     const load = async (): Promise<void> => {
       const want = { from: Math.max(0, Math.floor(from)), to: Math.max(0, Math.ceil(to)), about: Math.round(t), heartbeats };
-      // Nothing comes where the diagram beside it has asked for another stretch meanwhile.
+      // Retry on null, which means that a request from the page's diagram superseded this one.
       for (let found = null; found === null && !stale;) {
         found = await engine.request('space-time', want);
         if (found !== null && !stale) setStretch(found);
       }
     };
-    load().catch(() => undefined); // the engine's own notice says why
+    load().catch(() => undefined); // The engine reports the error in its own notice.
     return () => {
       stale = true;
     };

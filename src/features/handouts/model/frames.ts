@@ -1,4 +1,3 @@
-// The cluster at each stop of a lesson.
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { lastStops } from '../../lessons/model/script.ts';
 import { visitStops } from '../../lessons/model/visit-stops.ts';
@@ -7,10 +6,10 @@ import { describe } from '../../../core/narration/describe.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 
-/** Slots of the log that a picture has room for. */
+/** Number of log slots that fit in a handout image. */
 const SLOTS = 16;
 
-/** A frame for each stop, in order. */
+/** Runs the lesson and yields one frame per stop, in order. */
 export function* framesOf(lesson: Lesson): Generator<Frame> {
   let first = 0;
   for (const last of lastStops(lesson)) {

@@ -1,4 +1,3 @@
-// The pages for paper: what a student gets tells no answer, what a teacher gets tells all.
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { rightOf } from '../../lessons/model/right-answer.ts';
@@ -11,7 +10,7 @@ const lesson = LESSONS.find((l) => l.id === 'gaps') ?? LESSONS[0]!;
 const make = (id: string): string => [...HANDOUTS.find((h) => h.id === id)!.make([lesson])].join('');
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
-it('looks at the lesson’s run at each of its stops', () => {
+it('captures a frame at each stop of the lesson', () => {
   const frames = [...framesOf(lesson)];
   expect(frames.length).toBe(lesson.stops.length);
   frames.forEach((frame, stop) => {
@@ -20,7 +19,7 @@ it('looks at the lesson’s run at each of its stops', () => {
   });
 });
 
-it('asks every question on the worksheet, each with its picture, and answers none', () => {
+it('puts every question on the worksheet with its image and without answers', () => {
   const sheet = make('worksheet');
   expect(sheet.match(/<img /g)?.length).toBeGreaterThanOrEqual(questions.length);
   for (const q of questions) {
@@ -32,7 +31,7 @@ it('asks every question on the worksheet, each with its picture, and answers non
   }
 });
 
-it('tells the teacher what is right, and why the rest is wrong', () => {
+it('explains the correct and the wrong answers in the teacher notes', () => {
   const notes = make('notes');
   for (const q of questions) {
     expect(notes).toContain(htmlOf(rightOf(q).reason));
@@ -40,6 +39,6 @@ it('tells the teacher what is right, and why the rest is wrong', () => {
   }
 });
 
-it('writes base64 with its padding', () => {
+it('encodes base64 with padding', () => {
   for (const text of ['', 'a', 'ab', 'abc', 'Paxos – ∅', '?>?>']) expect(toBase64(text)).toBe(Buffer.from(text).toString('base64'));
 });

@@ -1,4 +1,4 @@
-// What can be made of lessons for other tools and for paper.
+// Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import type { framesOf } from './frames.ts';
 import { moodleOf } from './moodle.ts';
@@ -11,7 +11,10 @@ export interface Handout {
   readonly sentence: string;
   readonly type: string;
   readonly extension: string;
-  /** The file, piece by piece: each stop of a lesson is a piece, since its run may take a while. `frames` replaces the current engine. */
+  /**
+   * Yields the file in chunks, one per lesson stop, because simulating a stop can be slow. Pass `frames` to use an engine other than the
+   * current engine.
+   */
   readonly make: (lessons: readonly Lesson[], frames?: typeof framesOf) => Generator<string>;
 }
 

@@ -1,4 +1,4 @@
-// A teacher's Markdown in worksheets, notes and Moodle questions.
+// Tests rendering of lesson Markdown in worksheets, teacher notes and Moodle questions.
 import { expect, it } from 'vitest';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';

@@ -1,4 +1,4 @@
-// What Moodle questions and printed pages share: the markup of lessons as HTML, and the picture of a moment.
+// HTML and SVG rendering shared by the Moodle export and the printed handouts.
 import { strToU8 } from 'fflate';
 import { isVoidElement, parseBlocks, parseInline, type MarkupElement, type MarkupNode } from '../../../core/markdown/markup.ts';
 import { toBase64url } from '../../../core/trace/packed.ts';
@@ -27,13 +27,13 @@ function render(node: MarkupNode): string {
     : `<${node.tag}${attributes}>${node.children.map(render).join('')}</${node.tag}>`;
 }
 
-/** Inline Markdown as HTML. */
+/** Renders inline Markdown as HTML. */
 export const htmlOf = (markdown: string): string => parseInline(markdown).map(render).join('');
 
-/** Block Markdown as HTML. */
+/** Renders Markdown blocks as HTML. */
 export const paragraphs = (blocks: readonly string[]): string => blocks.flatMap(parseBlocks).map(render).join('\n');
 
-/** Like `paragraphs`, but the first paragraph has no `<p>`, so it continues the line before it. */
+/** Like `renderBlocksHtml`, but the first paragraph has no `<p>`, so it continues the preceding line. */
 export const runInParagraphs = (blocks: readonly string[]): string =>
   blocks
     .flatMap(parseBlocks)
@@ -42,9 +42,9 @@ export const runInParagraphs = (blocks: readonly string[]): string =>
     .join('');
 
 export interface Picture {
-  /** An SVG file, in base64. */
+  /** Base64-encoded SVG file. */
   readonly data: string;
-  /** The picture in sentences. */
+  /** Alt text for the image. */
   readonly says: string;
 }
 
@@ -53,7 +53,7 @@ export function pictureAt(frame: Frame, title: string): Picture {
   return { data: toBase64(toSvg(picture)), says: picture.says };
 }
 
-/** Base64 with its padding (RFC 4648 §4), of the text in UTF-8. */
+/** Encodes the text's UTF-8 bytes as padded base64 (RFC 4648 §4). */
 export function toBase64(text: string): string {
   const digits = toBase64url(strToU8(text)).replaceAll('-', '+').replaceAll('_', '/');
   return digits.padEnd(Math.ceil(digits.length / 4) * 4, '=');

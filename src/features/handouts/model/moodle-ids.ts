@@ -1,4 +1,4 @@
-// The `idnumber` of each question in a Moodle export.
+// Generates the `idnumber` of each question in a Moodle export.
 import { digestText, printDigest } from '../../../base/digest.ts';
 
 /** The length of Moodle's database column, in characters. */

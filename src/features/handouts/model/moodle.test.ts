@@ -1,5 +1,5 @@
-// What Moodle’s importer expects of a file (question/format/xml/format.php, question/format.php and question/type/multichoice of Moodle), as checks
-// of the file that Synod writes.
+// Checks the export against the requirements of Moodle's importer (question/format/xml/format.php, question/format.php and
+// question/type/multichoice in Moodle's source).
 import { beforeAll, describe, expect, it } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { moodleOf } from './moodle.ts';
@@ -16,7 +16,7 @@ const one = (e: Element, name: string): Element => {
 };
 const textOf = (e: Element): string => {
   const text = one(e, 'text');
-  expect(text.children).toEqual([]); // “invalidxml” otherwise: markup must be escaped
+  expect(text.children).toEqual([]); // Markup must be escaped, or Moodle reports "invalidxml".
   return text.text.trim();
 };
 const FORMATS = ['moodle_auto_format', 'html', 'plain_text', 'wiki_like', 'markdown'];
@@ -27,15 +27,15 @@ beforeAll(() => {
   questions = readXml(file).children;
 });
 
-describe('the file for Moodle', () => {
-  it('is XML in UTF-8 that begins with its declaration, with questions in a quiz', () => {
+describe('Moodle export', () => {
+  it('is UTF-8 XML with a declaration and a quiz root that contains questions', () => {
     expect(file.startsWith('<?xml version="1.0" encoding="UTF-8"?>')).toBe(true);
     expect(readXml(file).name).toBe('quiz');
     expect(new Set(questions.map((q) => q.name))).toEqual(new Set(['question']));
     expect(new Set(questions.map((q) => q.attributes['type']))).toEqual(new Set(['category', 'multichoice']));
   });
 
-  it('has every question of every lesson, each lesson in a category of its own', () => {
+  it('contains every question, with one category per lesson', () => {
     const asked = LESSONS.flatMap((l) => [...l.stops.filter((s) => s.question !== null), ...(l.recall ?? [])]);
     expect(questions.filter((q) => q.attributes['type'] === 'multichoice').length).toBe(asked.length);
     const categories = questions.filter((q) => q.attributes['type'] === 'category');
@@ -46,7 +46,7 @@ describe('the file for Moodle', () => {
     }
   });
 
-  it('gives each question what the importer of multiple choice reads', () => {
+  it('gives each question the fields that the multiple-choice importer reads', () => {
     const ids = new Set<string>();
     for (const q of questions.filter((x) => x.attributes['type'] === 'multichoice')) {
       const name = textOf(one(q, 'name'));
@@ -65,7 +65,7 @@ describe('the file for Moodle', () => {
     expect(ids.size).toBe(questions.filter((x) => x.attributes['type'] === 'multichoice').length);
   });
 
-  it('has two answers or more, one of them worth 100 %, each with its feedback', () => {
+  it('gives each question at least two answers with feedback, exactly one worth 100%', () => {
     for (const q of questions.filter((x) => x.attributes['type'] === 'multichoice')) {
       const answers = named(q, 'answer');
       expect(answers.length).toBeGreaterThanOrEqual(2);
@@ -77,8 +77,8 @@ describe('the file for Moodle', () => {
     }
   });
 
-  it('brings each picture along, and names it where it is shown', () => {
-    // What is recalled from an earlier lesson has none.
+  it('embeds each image and references it from the question text', () => {
+    // Recall questions have no image.
     const shown = questions.filter((q) => q.attributes['type'] === 'multichoice' && !one(q, 'idnumber').text.includes('-recall-'));
     expect(shown.length).toBe(LESSONS.flatMap((l) => l.stops.filter((s) => s.question !== null)).length);
     for (const q of shown) {

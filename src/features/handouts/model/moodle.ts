@@ -1,5 +1,5 @@
-// The questions of lessons as a question bank for Moodle: the file that “Import” of its question bank reads as “Moodle XML format”. What Moodle
-// expects was read in its importer (question/format/xml/format.php, question/format.php); moodle.test.ts states it.
+// Exports lesson questions as a question bank in Moodle XML format. The requirements come from Moodle's importer
+// (question/format/xml/format.php, question/format.php) and are checked in moodle.test.ts.
 import type { Lesson, LessonStop, Option, Question } from '../../lessons/model/lesson.ts';
 import { rightOf } from '../../lessons/model/right-answer.ts';
 import { escape } from '../../../core/view/picture/to-svg.ts';
@@ -7,7 +7,7 @@ import { framesOf } from './frames.ts';
 import { htmlOf, paragraphs, pictureAt, runInParagraphs, type Picture } from './markup.ts';
 import { makeIdNumbers, type IdNumberOf } from './moodle-ids.ts';
 
-/** The file, piece by piece. */
+/** Yields the Moodle XML file in chunks. */
 export function* moodleOf(lessons: readonly Lesson[], frames = framesOf): Generator<string> {
   yield '<?xml version="1.0" encoding="UTF-8"?>\n<quiz>\n';
   const idNumberOf = makeIdNumbers();
@@ -23,7 +23,7 @@ export function* moodleOf(lessons: readonly Lesson[], frames = framesOf): Genera
   yield '</quiz>\n';
 }
 
-/** The questions that follow go into a category of their own. A slash within a name is written twice. */
+/** Starts a category for the questions that follow. Moodle escapes a slash in a name by doubling it. */
 function category({ title, intro }: Lesson): string {
   return `<question type="category">
 <category>${text(`$course$/top/Synod/${title.replaceAll('/', '//')}`)}</category>
@@ -49,7 +49,7 @@ function askedAt(lesson: Lesson, stop: LessonStop, question: Question, picture: 
   });
 }
 
-/** A question that needs no cluster. */
+/** Renders a recall question, which has no cluster image. */
 const recalled = (lesson: Lesson, question: Question, number: number, idNumberOf: IdNumberOf): string =>
   questionOf({
     id: idNumberOf(`${lesson.id}-recall-${number}`),
@@ -61,7 +61,7 @@ const recalled = (lesson: Lesson, question: Question, number: number, idNumberOf
 interface Asked {
   readonly id: string;
   readonly name: string;
-  /** The text, with its files. */
+  /** Contents of `<questiontext>`: the text and its embedded files. */
   readonly asked: string;
   readonly question: Question;
 }
@@ -84,5 +84,5 @@ ${question.options.map(answerOf).join('\n')}
 const answerOf = (o: Option): string =>
   `<answer fraction="${o.right ? 100 : 0}" format="html">${text(`<p>${htmlOf(o.text)}</p>`)}<feedback format="html">${text(paragraphs([o.reply]))}</feedback></answer>`;
 
-/** Escaped, so that the importer finds a text and no elements. */
+/** Wraps a value in `<text>`, escaped so that the importer does not parse it as elements. */
 const text = (value: string): string => `<text>${escape(value)}</text>`;

@@ -1,4 +1,4 @@
-// A printed handout: one HTML file that needs nothing else, laid out for A4 and Letter.
+// Page template for printed handouts: a self-contained HTML file laid out for A4 and Letter.
 import { escape } from '../../../core/view/picture/to-svg.ts';
 
 const STYLE = `

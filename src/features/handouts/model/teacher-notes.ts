@@ -1,4 +1,4 @@
-// A page for the teacher: what a lesson is for, how long it takes, what to show at each stop, and what students get wrong there.
+// Teacher notes for a lesson: aim, duration, things to show at each stop, and common student mistakes.
 import type { Lesson, LessonStop, Question } from '../../lessons/model/lesson.ts';
 import { minutesOf } from '../../lessons/model/minutes.ts';
 import { QUESTIONS } from '../../lessons/model/questions.ts';

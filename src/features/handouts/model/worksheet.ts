@@ -1,4 +1,4 @@
-// A worksheet: a lesson’s questions for paper, each on a page of its own, since the text of a later one tells what came of an earlier one.
+// Printable worksheet. Each question gets its own page, because later text reveals the answers to earlier questions.
 import { shownOrder } from '../../lessons/model/order.ts';
 import type { Lesson, LessonStop, Question } from '../../lessons/model/lesson.ts';
 import { escape } from '../../../core/view/picture/to-svg.ts';

@@ -1,4 +1,4 @@
-// For the tests of this folder: XML read strictly, as far as Synod writes it: elements, attributes, escaped text.
+// Strict parser for the XML subset that Synod writes: elements, attributes and escaped text. For tests only.
 
 export interface Element {
   readonly name: string;
@@ -17,7 +17,7 @@ const unescape = (text: string): string =>
     return character;
   });
 
-/** The root element; throws where the text is not well formed. */
+/** Returns the root element. Throws if the text is not well-formed XML. */
 export function readXml(text: string): Element {
   const top: Element = { name: '', attributes: {}, children: [], text: '' };
   const open = [top];

@@ -1,4 +1,4 @@
-// For a class: the lessons’ questions for Moodle, worksheets and notes for the teacher, to be saved or printed.
+// Dialog for saving or printing class handouts: Moodle questions, worksheets and teacher notes.
 import { useEffect, useRef, useState } from 'react';
 import { Download, Printer } from 'lucide-react';
 import { HANDOUTS, type Handout } from '../model/handouts.ts';
@@ -79,12 +79,12 @@ export function HandoutsDialog() {
   );
 }
 
-/** Closing the dialog gives the work up. */
+/** Returns a signal that aborts when the dialog closes. */
 function useStopOnClose(): AbortSignal {
   const [control] = useState(() => new AbortController());
   const closing = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => {
-    clearTimeout(closing.current); // mounted twice in development
+    clearTimeout(closing.current); // StrictMode mounts twice in development.
     return () => {
       closing.current = setTimeout(() => control.abort(), 0);
     };

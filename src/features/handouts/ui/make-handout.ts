@@ -1,8 +1,10 @@
-// A handout made in the page, a little at a time, so that the page goes on meanwhile; and printed.
 import type { Handout } from '../model/handouts.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 
-/** Null where it was stopped. `tell`: how many stops are done. */
+/**
+ * Builds a handout in chunks, yielding to keep the page responsive. `onProgress` receives the number of completed stops. Returns null if
+ * aborted.
+ */
 export async function makeHandout(
   { make }: Handout,
   lessons: readonly Lesson[],
@@ -19,7 +21,7 @@ export async function makeHandout(
   return pieces.join('');
 }
 
-/** In a frame of its own, so that the page itself is not printed. It stays until the next one: some browsers read it while they print. */
+/** Prints HTML from a hidden iframe. The iframe stays until the next call, because some browsers read it while printing. */
 export function printPage(html: string): void {
   document.getElementById('printed')?.remove();
   const frame = document.createElement('iframe');

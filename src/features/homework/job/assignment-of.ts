@@ -1,5 +1,5 @@
-// What hand-ins are judged by: the assignment that a run carries (the file that was given to students, or a hand-in, which still has it), or a challenge,
-// a text of its own.
+// Loads the assignment that submissions are graded against, from a challenge file or from a run that contains it (the handout or a
+// submission).
 import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choose-engine.ts';
 import { isTrace } from '../../../runtime/engines/engine-of.ts';
 import type { Challenge } from '../../../runtime/engines/engine.ts';
@@ -15,11 +15,11 @@ export interface Judged extends Challenge, Assignment {
   readonly title: string;
   /** The engine that a challenge or its scenario names, or null. */
   readonly engine: number | null;
-  /** A message for the user if the scenario only finishes on an earlier engine. */
+  /** A message for the user if the scenario only finishes on a legacy engine. */
   readonly notice?: string | null;
 }
 
-/** Like `assignmentOf`, and also checks that an engine can run the challenge's scenario. @throws Refused */
+/** Like `readGradingAssignment`, but also checks that an engine can run the challenge's scenario. */
 export async function loadAssignment(name: string, text: string, other: (file: string) => string): Promise<Judged> {
   const assignment = assignmentOf(name, text, other);
   const { scenario, world, engine } = assignment;
@@ -29,7 +29,10 @@ export async function loadAssignment(name: string, text: string, other: (file: s
   return { ...assignment, notice };
 }
 
-/** `other`: the text of a file that a challenge names. @throws Refused with the line that is wrong */
+/**
+ * Reads an assignment from a trace or challenge. `readOtherFile` returns a file that the challenge refers to. Throws an error naming the
+ * invalid line.
+ */
 export function assignmentOf(name: string, text: string, other: (file: string) => string): Judged {
   if (!isTrace(text)) return challengeOf(name, text, other);
   const found = assignmentInFile(must(readTrace(text), `${name}: `));
@@ -37,7 +40,7 @@ export function assignmentOf(name: string, text: string, other: (file: string) =
   return found;
 }
 
-/** Null: none of its bookmarks has goals. */
+/** Returns the assignment stored in a trace, or null if no bookmark has goals. */
 export function assignmentInFile({ run, engine }: TraceFile): Judged | null {
   for (const { branch, event, title, text } of run.bookmarks) {
     const found = assignmentIn(text);

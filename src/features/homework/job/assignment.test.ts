@@ -1,4 +1,4 @@
-// An assignment from the page’s engine to the grades: cut from a run, opened, worked at with its lights on, handed in, and judged.
+// Tests an assignment's life cycle: creation from a run, solving with live goal indicators, submission and grading.
 import { describe, expect, it } from 'vitest';
 import type { FromGrading, GradedHandIn } from './grading-protocol.ts';
 import { gradeClass } from './grading.ts';
@@ -8,7 +8,7 @@ import { Page } from '../../../runtime/host/testing.ts';
 const WORLD = 'title A world\ncluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nrun 50ms\n';
 const TEXT = 'Who may lead?\n\ngoal leader n3\ngoal applied 1 everywhere\nby 2s';
 
-/** A teacher’s run, with a future and notes that nobody else should see. */
+/** Creates an assignment from a teacher's run that has later events and notes, which students must not see. */
 async function made(): Promise<{ readonly text: string; readonly event: number }> {
   const page = await Page.open();
   await page.ask('open-scenario', { title: 'A world', scenario: WORLD });
@@ -40,7 +40,7 @@ async function solve(page: Page): Promise<void> {
   await page.ask('run-until', { condition: 'applied 1 everywhere', speed: null });
   const { goals: all } = await page.ask('goals', { ...goals, from });
   expect(all.every((g) => g.event !== null)).toBe(true);
-  // From the beginning again, they are the same.
+  // Evaluating the goals again from the start gives the same result.
   await page.ask('seek', { event: from });
   expect((await page.ask('goals', { ...goals, from })).goals).toEqual(all);
 }
@@ -57,7 +57,7 @@ async function graded(
 }
 
 describe('an assignment', () => {
-  it('holds the run up to its moment, and nothing that gives the rest away', async () => {
+  it('contains the run up to its start event and nothing that reveals the solution', async () => {
     const { text, event } = await made();
     for (const hidden of ['crash', 'Teacher', 'by promises']) expect(text).not.toContain(hidden);
     const file = readTrace(text);
@@ -67,7 +67,7 @@ describe('an assignment', () => {
     });
   });
 
-  it('is judged alike by its lights and by whoever grades it', async () => {
+  it('gets the same result from the live goal indicators and from the grader', async () => {
     const { text } = await made();
     const right = await student(text, 'Ada', solve);
     const wrong = await student(text, 'Ben', (page) => page.ask('run-until', { condition: 'leader n2', speed: null }).catch(() => null));
@@ -88,7 +88,7 @@ describe('an assignment', () => {
     expect(said.at(-1)).toEqual({ type: 'done' });
   });
 
-  it('is known by what most hand-ins carry: one student does not choose the goals of all', async () => {
+  it('is inferred from the majority of submissions, so one student cannot change the goals', async () => {
     const { text } = await made();
     const wrong = await student(text, 'Ben', () => Promise.resolve());
     const easier = wrong.replace('goal leader n3\\ngoal applied 1 everywhere', 'goal up n1');
@@ -102,7 +102,7 @@ describe('an assignment', () => {
     expect((await graded(null, ['{}'])).said).toMatchObject([{ type: 'refused', error: expect.stringMatching(/None of these files/) }]);
   });
 
-  it('can be a challenge that somebody wrote', async () => {
+  it('can be a handwritten challenge', async () => {
     const page = await Page.open();
     const challenge = `title By hand\nquestion Why?\ngoal leader n2\nfrom below\n${WORLD.replace('title A world\n', '')}`;
     await page.ask('open-trace', { name: 'challenge.txt', text: challenge });

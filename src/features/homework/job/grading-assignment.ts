@@ -10,15 +10,15 @@ import { startOf } from '../../../runtime/traces/grade.ts';
 
 export interface ChosenAssignment {
   readonly assignment: Judged;
-  /** The files of the class that belong to the assignment and are not graded. */
+  /** IDs of uploaded files that are part of the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
-  /** The file of the class that defined the assignment. Null if the teacher gave the assignment, or the hand-ins did. */
+  /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or it came from the submissions. */
   readonly sourceId: number | null;
 }
 
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
-/** Equal for two copies of one assignment, even if they run on different engines. */
+/** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
 export const wordingOf = (a: Judged): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
 
 /** @throws Refused if the assignment is invalid or cannot be determined */
@@ -35,7 +35,7 @@ export async function chooseAssignment({ assignment: given, handIns }: ToGrading
   const load = (text: string): Promise<Judged> => loadAssignment('The assignment', text, readSibling);
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
-  // An assignment file among loose hand-ins may be the teacher's or a student's, so the copies inside the hand-ins take precedence.
+  // An assignment file among loose submissions may be the teacher's or a student's, so the copies inside the submissions take precedence.
   const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallenge(text) || isUntouched(text)));
   const candidate = candidates.length === 1 ? candidates[0] : undefined;
   const majority = majorityOf(handIns.filter(({ text }) => !isChallenge(text)));

@@ -1,4 +1,4 @@
-// The entry of the worker that grades.
+// Entry point of the grading worker.
 import { makeGrading } from './grading.ts';
 import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
 

@@ -1,11 +1,11 @@
-// What the page and the worker that grades say to one another: an assignment and its hand-ins, told one by one until `done`. To end it, the page ends the
-// worker. The page imports this file's types and nothing else of the worker.
+// Messages between the page and the grading worker, which reports the assignment, then each grade, then `done`. The page cancels by
+// terminating the worker, and imports only the types in this file from it.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { Grade } from '../../../runtime/engines/engine.ts';
 
 export interface ToGrading {
-  /** The assignment’s own file. Null: what most of the hand-ins say. */
+  /** Text of the assignment file. If null, the assignment found in most submissions is used. */
   readonly assignment: string | null;
   readonly handIns: readonly ClassFile[];
 }
@@ -20,32 +20,32 @@ export interface ClassFile {
   readonly inArchive?: boolean;
 }
 
-/** What hand-ins are judged by. */
+/** The question and goals that submissions are graded against. */
 export interface JudgedBy {
   readonly title: string;
   readonly question: string;
   readonly goals: readonly string[];
   readonly by: Micros | null;
-  /** A message for the user if the scenario only finishes on an earlier engine. */
+  /** A message for the user if the scenario only finishes on a legacy engine. */
   readonly notice?: string | null;
 }
 
 export interface GradedHandIn {
   readonly id: number;
   readonly grade: Grade;
-  /** Absent where the file cannot be read. */
+  /** Absent if the file cannot be read. */
   readonly protocol?: ProtocolName;
-  /** The written one. */
+  /** The student's written answer. */
   readonly answer: string;
-  /** What was done, in words: the first acts. */
+  /** Descriptions of the student's first actions. */
   readonly did: readonly string[];
-  /** Every act with its moment, as one text that tells two runs apart; '' where nothing was done. */
+  /** All actions and their times, serialized to detect identical runs. '' if there are none. */
   readonly acts: string;
-  /** The same of the first few; '' where there are no more. So many acts at the very same moments are no chance. */
+  /** Like `acts`, for the first few actions only; '' if there are no further actions. A match here is unlikely to be a coincidence. */
   readonly firstActs: string;
-  /** Its own copy of the assignment says something else. */
+  /** True if the submission's copy of the assignment differs from the one used for grading. */
   readonly altered: boolean;
-  /** Where the run ends. */
+  /** Number of events in the submitted run. */
   readonly tip: EventNumber;
 }
 
@@ -58,7 +58,7 @@ export type FromGrading =
       readonly sourceId: number | null;
     }
   | { readonly type: 'graded'; readonly graded: GradedHandIn }
-  /** Of the hand-in at hand, so many events. */
+  /** Events replayed so far for the current submission. */
   | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber }
   | { readonly type: 'done' }
   | { readonly type: 'refused'; readonly error: string };

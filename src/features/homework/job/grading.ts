@@ -1,4 +1,4 @@
-// Grades a class in a worker: reports the assignment, then each hand-in's grade.
+// Grades a class in a worker: reports the assignment, then each submission's grade.
 import * as v from 'valibot';
 import { canonicalJson } from '../../../base/json.ts';
 import type { Part } from '../../../runtime/engines/engine.ts';
@@ -16,9 +16,11 @@ import { Judge } from './judge.ts';
 import type { Beside, BesideDeps } from '../../../runtime/jobs/serve-beside.ts';
 
 const TELL_EVERY_MILLIS = 150;
-/** Acts that are told in words. */
 const MOST_ACTS = 12;
-/** Whoever stops at a named moment and acts there acts at the very same microsecond as everybody else who does; but not so often. */
+/**
+ * Number of actions compared to detect copying. Students who act at the same named point share a timestamp, but rarely this many times in a
+ * row.
+ */
 const FIRST_ACTS = 4;
 
 const toGradingSchema = v.object({
@@ -32,7 +34,7 @@ export const makeGrading = (deps: BesideDeps<FromGrading>): Beside => ({
   receive: (message) => void gradeClass(deps, message).catch(deps.failed),
 });
 
-/** Resolves when everything is said; rejects on a bug. */
+/** Grades all submissions and posts the results. Rejects only on an internal error. */
 export async function gradeClass(deps: Omit<BesideDeps<FromGrading>, 'failed'>, message: unknown): Promise<void> {
   const asked = check(toGradingSchema, 'The hand-ins', message);
   if (!asked.ok) return deps.post({ type: 'refused', error: asked.error });
@@ -67,7 +69,7 @@ function tellOf(file: TraceFile, assignment: Judged): typeof NOTHING {
   const { run } = file;
   const own = assignmentInFile(file);
   const { journal, events } = courseOf(run);
-  // What lies before the work is nobody’s act.
+  // Skip the scripted inputs, which are not the student's actions.
   const acts = journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,

@@ -1,4 +1,4 @@
-// For tests: what a student does, as scenario lines after an assignment’s own, handed in as the page saves it.
+// Test helper that builds a submission trace by appending a student's scenario lines to an assignment.
 import { openScenario, type OpenedScenario } from '../../../core/scenario/open-scenario.ts';
 import { execute } from '../../../core/trace/exports/executed.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';

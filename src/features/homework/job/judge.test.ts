@@ -1,4 +1,4 @@
-// Each hand-in is graded on its own engine, whichever engine the challenge names.
+// Each submission is graded on its own engine, whichever engine the challenge names.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Grade, Work } from '../../../runtime/engines/engine.ts';

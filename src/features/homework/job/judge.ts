@@ -1,4 +1,4 @@
-// Grades one hand-in on the engine that made it, for the page and the CLI.
+// Grades a submission on the engine that created it, for the page and the CLI.
 import { chooseEngine, isSafeFallback } from '../../../runtime/engines/choose-engine.ts';
 import { engineOf, isTrace } from '../../../runtime/engines/engine-of.ts';
 import type { Challenge, Grade, Part, Source, Traces, Work } from '../../../runtime/engines/engine.ts';
@@ -16,7 +16,7 @@ export function refusedGrade({ goals }: Challenge, why: string, author = ''): Gr
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
 }
 
-/** Grades one trace after another. Each engine reads the challenge once. */
+/** Grades submissions against one assignment, caching a grader per engine. */
 export class Judge {
   private readonly challenge: Judged;
   private readonly graders = new Map<number, Grader>();
@@ -25,7 +25,7 @@ export class Judge {
     this.challenge = challenge;
   }
 
-  /** A hand-in that cannot be graded gets the verdict `refused` with a reason. `drive` runs work at the caller's pace. */
+  /** A submission that cannot be graded gets the verdict `refused` with a reason. `drive` runs work at the caller's pace. */
   async grade(submitted: Source, drive: <T>(work: Work<T>) => Promise<T>): Promise<Grade> {
     try {
       const source = await withOwnEngine(submitted);
@@ -35,7 +35,7 @@ export class Judge {
       const graded = await drive(this.graders.get(engine)!(source));
       if (graded.verdict !== 'passed') return graded;
       if (isTrace(source.text)) await drive(confirm(graded, source, traces));
-      // Only the teacher, by naming an earlier engine, can make its bugs part of the task.
+      // Only the teacher, by naming a legacy engine, can make its bugs part of the task.
       if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeFallback(traces.walk(source)))
         throw new Refused(
           `The run violates an invariant with all rules on, which is a bug of engine ${engine}. Redo it on the current engine.`,
@@ -56,7 +56,7 @@ async function withOwnEngine(source: Source): Promise<Source & { readonly engine
   return { ...source, text: choice.value.runs[0]!.text, engine: choice.value.engine };
 }
 
-/** If the engine cannot run the challenge, the grader refuses every hand-in of that engine. */
+/** If the engine cannot run the challenge, the grader rejects every submission from that engine. */
 function graderFor(engine: number, traces: Traces, challenge: Challenge): Grader {
   try {
     return engine === 3 ? engine3Grader(traces, challenge) : traces.grader(challenge);
@@ -68,7 +68,10 @@ function graderFor(engine: number, traces: Traces, challenge: Challenge): Grader
   }
 }
 
-/** A goal may be reached before the first digest: the whole trace must be what happens. @throws Refused where it is not, or where nothing says so */
+/**
+ * Verifies the whole trace, because grading may stop before the first digest. Throws on a mismatch, or if a goal is reached after the last
+ * digest.
+ */
 function* confirm({ goals }: Grade, source: Source, traces: Traces): Generator<Part, void> {
   const { equal, says } = yield* traces.verify(source);
   if (!equal) throw new Refused(`What it says is not what happens: ${says.replace(/\.$/, '')}.`);

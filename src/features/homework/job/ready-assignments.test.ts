@@ -1,5 +1,5 @@
-// Every assignment that comes with Synod, solved and nearly solved: what a student does is written as scenario lines after the assignment’s own, and judged
-// as a hand-in is. A near miss is what one would try first, or an easy way round the question.
+// Grades a solution and a near miss for every built-in assignment. A near miss is an obvious first attempt or a shortcut that avoids the
+// question.
 import { describe, expect, it } from 'vitest';
 import { READY_ASSIGNMENTS } from '../model/assignments.ts';
 import { assignmentIn, printAssignment } from '../../../core/scenario/assignment.ts';
@@ -21,7 +21,7 @@ const judgedBy = (text: string): Judged =>
     throw new Error('no other file');
   });
 
-it('each has a solution and a near miss here', () => {
+it('has a solution and a near miss for every assignment', () => {
   expect(Object.keys(TRIED).sort()).toEqual(READY_ASSIGNMENTS.map((a) => a.id).sort());
   expect(READY_ASSIGNMENTS.length).toBeGreaterThanOrEqual(15);
 });
@@ -31,7 +31,7 @@ describe.each(READY_ASSIGNMENTS.map((a) => [a.id, a] as const))('%s', (id, { tit
   const judge = new Judge(judged);
   const verdict = async (lines: string) => (await judge.grade({ name: id, text: handInOf(judged, lines) }, driven)).verdict;
 
-  it('says what it is about, and goes into a run and back', () => {
+  it('has a description and round-trips through its printed form', () => {
     expect([title, about, judged.question].every((t) => t.length > 10)).toBe(true);
     expect(assignmentIn(printAssignment(judged))).toEqual({ question: judged.question, goals: judged.goals, by: judged.by });
   });

@@ -1,4 +1,4 @@
-// The assignments that come with Synod, in the order of their difficulty: challenges (docs/reference/scenarios.md) with their own scenario, or from a ready world.
+// Built-in assignments, ordered by difficulty. Each is written as a challenge (docs/reference/scenarios.md).
 import { answeredAndDead } from './assignments/answered-and-dead.ts';
 import { bareMajority } from './assignments/bare-majority.ts';
 import { byHandAssignment } from './assignments/by-hand.ts';
@@ -24,9 +24,9 @@ import { twoLeaders } from './assignments/two-leaders.ts';
 export interface ReadyAssignment {
   readonly id: string;
   readonly title: string;
-  /** A sentence or two: for whoever chooses one. */
+  /** Short description for the assignment picker. */
   readonly about: string;
-  /** The challenge. */
+  /** Source text of the challenge. */
   readonly text: string;
 }
 

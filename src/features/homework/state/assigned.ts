@@ -1,5 +1,5 @@
-// Whether the run that is open is an assignment: one of its bookmarks has goals. Loaded first, so it only looks; what the text says is read when there is
-// one that may have them.
+// Detects whether the open run is an assignment, meaning that a bookmark has goals. This module is in the initial bundle, so it uses a
+// cheap pattern and loads the parser only on a match.
 import { useEffect, useState } from 'react';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
 import { readOnPhone, useChoices } from '../../../ui/state/choices.ts';
@@ -9,7 +9,7 @@ const MAY_BE = /^goal +\S/m;
 
 const assignedBookmark = (run: RunFrame | null): BookmarkFrame | undefined => run?.bookmarks.find((b) => MAY_BE.test(b.text));
 
-/** The bookmark that holds the assignment; null: the run has none. */
+/** Returns the bookmark that holds the open run's assignment, or null. */
 export function useAssigned(): BookmarkFrame | null {
   const bookmark = useRunState((s) => assignedBookmark(s.run));
   const text = bookmark?.text ?? '';
@@ -27,7 +27,7 @@ export function useAssigned(): BookmarkFrame | null {
   return bookmark === undefined || read !== text ? null : bookmark;
 }
 
-/** What stands beside the cluster: the lecturer's notes, the sheet of an assignment, a lesson, or nothing. */
+/** The guide shown next to the cluster: lecture notes, an assignment sheet, a lesson or nothing. */
 export type Guide = 'lecture' | 'assignment' | 'lesson' | null;
 
 export function useGuide(): Guide {
@@ -39,7 +39,7 @@ export function useGuide(): Guide {
   return lecture ? 'lecture' : assigned ? 'assignment' : lesson ? 'lesson' : null;
 }
 
-/** Closes the sheet of the run that is open, or has it back. */
+/** Shows or hides the open run's assignment sheet. */
 export function showSheet(shown: boolean): void {
   const session = useRunState.getState().run?.session ?? '';
   useChoices.setState((c) => {

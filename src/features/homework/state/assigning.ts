@@ -1,4 +1,4 @@
-// Assignments made, given away, worked at and handed in. The engine cuts the run and writes its file; here it becomes a file, a link or the run that is open.
+// Creates, shares and submits assignments. The engine produces the trace; this module downloads it, links to it or opens it.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import { assignmentIn, printAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
@@ -13,7 +13,7 @@ import { copyAddress } from '../../../ui/state/share.ts';
 
 export interface Draft extends Pick<Assignment, 'question' | 'goals'> {
   readonly title: string;
-  /** The time limit, from the moment at which the work begins; null: none. */
+  /** Time limit, measured from the assignment's starting point. Null means no limit. */
   readonly within: Micros | null;
 }
 
@@ -23,7 +23,7 @@ function cut({ title, question, goals, within }: Draft): Promise<Replies['assign
 }
 const make = (draft: Draft): ReturnType<typeof attempt<Replies['assignment']>> => attempt('The assignment was not made', () => cut(draft));
 
-/** Whether there is a file. */
+/** Downloads the assignment as a file. Resolves to whether it succeeded. */
 export async function giveAsFile(draft: Draft): Promise<boolean> {
   const made = await make(draft);
   if (made === null) return false;
@@ -38,7 +38,6 @@ export async function giveAsFile(draft: Draft): Promise<boolean> {
   return true;
 }
 
-/** Into the clipboard. */
 export const copyAssignmentLink = (draft: Draft): Promise<void> =>
   copyAddress(
     async (page) => {
@@ -53,13 +52,13 @@ export const copyAssignmentLink = (draft: Draft): Promise<void> =>
     },
   );
 
-/** Opens it as a student will: a run of its own, beside the one that it was made from. */
+/** Opens the assignment as a student would, as a separate run. */
 export async function tryIt(draft: Draft): Promise<boolean> {
   const made = await make(draft);
   return made !== null && (await openTraceFile({ name: made.name, text: made.text })).ok;
 }
 
-/** The run as a file that bears the student’s name. */
+/** Downloads the run as a submission file named after the student. */
 export async function handIn(assigned: BookmarkFrame, author: string): Promise<void> {
   await pause();
   const saved = await attempt('Nothing was handed in', () => engine.request('save'));
@@ -74,7 +73,7 @@ export async function handIn(assigned: BookmarkFrame, author: string): Promise<v
   });
 }
 
-/** What every system takes in a file’s name. */
+/** Reduces text to characters that are valid in file names on every system. */
 const plain = (text: string): string =>
   text
     .replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ')
@@ -83,21 +82,21 @@ const plain = (text: string): string =>
     .slice(0, 60) || 'run';
 
 interface Drafted extends Draft {
-  /** The moment that it was begun at. */
+  /** The run session and event at which the draft was started. */
   readonly session: string;
   readonly event: number;
-  /** Students have it: in another run one begins anew. */
+  /** True once the assignment has been shared. Drafting at another point then starts a new draft. */
   readonly given: boolean;
 }
 
 const EMPTY: Drafted = { title: '', question: '', goals: [], within: null, session: '', event: -1, given: false };
 
-/** What is being made; it stays while the dialog is closed. */
+/** The assignment being edited. It is retained while the dialog is closed. */
 export const useDraft = create<Drafted>()(() => EMPTY);
 
-/** Begins anew at another moment, with the words of its bookmark, where it has one. A draft that somebody has written at stays. */
+/** Starts a draft at the displayed event, prefilled from its bookmark if there is one. An edited draft is kept. */
 export async function draftHere(): Promise<void> {
-  // What is shown is where students begin: it must not go on meanwhile.
+  // Pause, because the displayed state is the students' starting point.
   if (useRunState.getState().playing) await pause();
   const { run, frame } = useRunState.getState();
   const { session, event, question, goals, given } = useDraft.getState();
@@ -116,7 +115,7 @@ export async function draftHere(): Promise<void> {
   });
 }
 
-/** What a class is asked there; where it has no question, its text. Which answer is right is not said. */
+/** Returns the bookmark's question without revealing the right answer, or its text if it has no question. */
 function questionOf({ text, question }: BookmarkFrame): string {
   if (question === undefined) return text;
   return [question.ask, ...question.answers.map((a) => `– ${a.text}`)].join('\n');

@@ -1,4 +1,4 @@
-// Hand-ins of a class on the page: read, graded by a worker of their own, and opened one by one. Everything stays in this tab, and goes with it.
+// Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
 import { fingerprint } from '../../../base/fingerprint.ts';
 import { bookmarkOf } from '../../../core/history/about.ts';
@@ -17,19 +17,19 @@ import { makeGradingWorker } from '../../../ui/state/side-workers.ts';
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
-  /** Null: not known yet. */
+  /** Null until the worker has determined the assignment. */
   readonly assignment: JudgedBy | null;
   /** The assignment file that the teacher chose. */
   readonly given: HandIn | null;
-  /** The name of the file that defines the assignment; null if the hand-ins define it. */
+  /** The name of the file that defines the assignment; null if the submissions define it. */
   readonly assignmentFile: string | null;
-  /** Files in `handIns` that belong to the assignment and are not graded. */
+  /** IDs of the files that belong to the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
   /** Every file of the class. A file's ID is its index. */
   readonly handIns: readonly HandIn[];
   readonly graded: ReadonlyMap<number, GradedHandIn>;
   readonly answers: readonly Answers[];
-  /** Of the hand-in at hand, how much is executed: 0 … 1. */
+  /** Fraction of the current submission that has been replayed, from 0 to 1. */
   readonly part: number;
   readonly error: string;
   /** The open submission, the ID of its run, and a fingerprint of that run when it was opened. */
@@ -52,7 +52,7 @@ const NOTHING: GradingState = {
 
 export const useGrading = create<GradingState>()(() => NOTHING);
 
-/** Counts the calls of `forgetHandIns`, which also discards files that are still being read. */
+/** Counts the calls of `clearSubmissions`, which also discards files that are still being read. */
 let clearCount = 0;
 
 /** Returns null if the teacher cleared the table meanwhile, or if the reader could not be loaded. */
@@ -81,7 +81,7 @@ export async function addHandIns(added: readonly HandIn[]): Promise<void> {
   add(added, found?.kind === 'trace' && useGrading.getState().given !== null ? undefined : found);
 }
 
-/** Grades against the file that the students got, or against a challenge and the scenario file that it names. */
+/** Grades against the file given to students, or against a challenge and the scenario file that it names. */
 export async function takeAssignment(files: readonly File[]): Promise<void> {
   const added = await read(files);
   if (added === null) return;
@@ -90,7 +90,7 @@ export async function takeAssignment(files: readonly File[]): Promise<void> {
   else add(added, given);
 }
 
-/** Grades against a challenge that came with the hand-ins. */
+/** Grades against a challenge that came with the submissions. */
 export function chooseAsAssignment(id: number): void {
   add([], useGrading.getState().handIns[id]);
 }
@@ -190,14 +190,14 @@ function fail(error: string): void {
 const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunFrame): string =>
   fingerprint([acts, title, author, notes, bookmarks.map(bookmarkOf), branches.map(({ id, name }) => [id, name])]);
 
-/** Opens a hand-in at a moment; null: at its end. Deletes the previous hand-in's run unless the user changed that run. */
+/** Opens a submission at `event`, or at its end if null. Deletes the previous submission's run unless the user changed that run. */
 export async function openHandIn(id: number, event: number | null): Promise<void> {
   const { handIns, open: before } = useGrading.getState();
   const { text, path } = handIns[id]!;
   if (text === null) return;
   const left = useRunState.getState().run;
   if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
-  // After its answer the page knows the run.
+  // Once this request is answered, the page has received the new run.
   const { event: tip } = await engine.request('digest');
   await seek(event ?? tip);
   const now = useRunState.getState().run;

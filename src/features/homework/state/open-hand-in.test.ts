@@ -19,7 +19,7 @@ it.each([
   [{ notes: 'Feedback' }, false],
   [{ bookmarks: [{ branch: 1, event: 0, title: 'Here', text: '' }] }, false],
   [{ branches: [{ ...MAIN, name: 'Mine' }] }, false],
-])('after the change %j, opening the next hand-in deletes the previous run: %s', async (change, deleted) => {
+])('after the change %j, opening the next submission deletes the previous run: %s', async (change, deleted) => {
   const request = vi.spyOn(engine, 'request').mockResolvedValue({ event: 0 } as never);
   request.mockClear();
   useGrading.setState({ handIns: [{ path: 'a.synod', text: '' } as HandIn], open: null });

@@ -1,4 +1,4 @@
-// Everything that a drop brought, with the files in its folders; and whether it looks like the work of a class.
+// Collects dropped files, including those in folders, and detects class submissions.
 import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { readHandIns, splitPath, type HandIn } from './hand-ins.ts';
@@ -18,7 +18,7 @@ async function filesIn(folder: FileSystemDirectoryEntry): Promise<readonly File[
   return found.flat();
 }
 
-/** A reader gives some at a time, and none when there are no more. */
+/** `readEntries` returns entries in batches, and an empty batch at the end. */
 async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly FileSystemEntry[]> {
   const all: FileSystemEntry[] = [];
   for (;;) {
@@ -52,5 +52,5 @@ export function findTeacherFile(files: readonly HandIn[]): HandIn | undefined {
   return trace.ok && isUntouchedAssignment(trace.value) ? file : undefined;
 }
 
-/** Of a trace: a bookmark whose text has a line `goal …`. */
+/** Matches a trace bookmark whose text has a `goal` line. */
 const HAS_GOALS = /"type":"bookmark"[^\n]*(\\n|"text":")goal +\S/;

@@ -1,4 +1,4 @@
-// In which folders a file was. One that was found in a dropped folder does not know it by itself.
+// Tracks the paths of files from dropped folders, which `File` objects do not carry.
 
 const folders = new WeakMap<File, string>();
 

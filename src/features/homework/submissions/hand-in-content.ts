@@ -66,7 +66,7 @@ function readLinks(text: string, name: string): readonly Content[] {
   const payloads = new Set(Array.from(text.matchAll(/(?:[#&;]|%23)trace(?:=|%3D)([\w-]+)/gi), (match) => match[1]!));
   if (payloads.size > MAX_LINKS) return [unusable(`${name} has links to ${payloads.size} runs; expected at most ${MAX_LINKS}.`)];
   const results = [...payloads].map((payload) => decodeLink(payload, `The link in ${name}`));
-  // The visible text of a link is often a shortened copy of its address.
+  // The visible text of a link is often a shortened copy of its URL.
   const runs = results.filter(({ kind }) => kind === 'embedded');
   return runs.length > 0 ? runs : results.slice(0, 1);
 }

@@ -5,7 +5,7 @@ export interface PlatformName {
   /** The platform's ID for the student or group. Moodle's default group has none. */
   readonly id: string;
   readonly late: boolean;
-  /** Tells students apart, even if an underscore in a Blackboard user name makes `id` ambiguous. */
+  /** Distinguishes students, even if an underscore in a Blackboard user name makes `id` ambiguous. */
   readonly key: string;
   /** Blackboard only, else empty: the assignment's title. If the user name contains underscores, its first parts end up here. */
   readonly title: string;

@@ -1,4 +1,4 @@
-// Reading a class's files as platforms, operating systems and students produce them.
+// Tests reading submissions in the layouts that learning platforms, operating systems and students produce.
 import fc from 'fast-check';
 import { deflateSync, strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
@@ -53,7 +53,7 @@ describe('identifying students', () => {
     ['cs_451_2026_fall/run.json', '', ''],
   ])('%s', async (path, student, studentId) => expect(await read({ [path]: RUN })).toMatchObject([{ student, studentId }]));
 
-  it('reads Canvas’s late mark', async () => {
+  it('reads the late flag in Canvas file names', async () => {
     const files = await read({ LATE_anon_aB3dE_2_run: RUN, ada_LATE_1_2_run: RUN, bo_3_4_TOO_LATE_1_2_run: RUN });
     expect(files.map((h) => h.late)).toEqual([true, true, false]);
   });
@@ -168,7 +168,7 @@ describe('archives', () => {
     ]);
   });
 
-  it.each([{ files: 1 }, { fileBytes: 10 }, { textBytes: 10 }, { readBytes: 10 }])('names the limit %o', async (limit) => {
+  it.each([{ files: 1 }, { fileBytes: 10 }, { textBytes: 10 }, { readBytes: 10 }])('reports an exceeded limit: %o', async (limit) => {
     const [first] = await readHandIns(bring({ 'a.zip': zip({ a: RUN, b: RUN }) }), { ...HAND_IN_LIMITS, ...limit });
     expect(first).toMatchObject({ text: null, refusal: expect.stringContaining('the limit of') });
   });
@@ -276,7 +276,7 @@ describe('properties', () => {
   ];
   const changes = fc.array(fc.tuple(fc.nat(1_000), fc.nat(255)), { minLength: 1, maxLength: 6 });
 
-  it('a corrupted file yields a text or a reason', () =>
+  it('returns text or an error message for a corrupted file', () =>
     fc.assert(
       fc.asyncProperty(fc.constantFrom(...samples), changes, async (sample, edits) => {
         const files = await read({ 'a.html': edits.reduce((bytes, [at, byte]) => bytes.with(at % bytes.length, byte), sample) });

@@ -1,4 +1,5 @@
-// Reads a class's files, folders and archives, for the page and the CLI. Every file yields a result: its text, or the reason it has none.
+// Reads student submissions from files, folders and archives, for the page and the CLI. Every file yields either its text or an error
+// message.
 import { grouped } from '../../../base/units.ts';
 import { binaryKindOf } from '../../../ui/state/file-text.ts';
 import { authorOf, EXPECTED_RUN, readContent, unusable, type Content } from './hand-in-content.ts';
@@ -6,7 +7,7 @@ import { findOwners, type Owner, type PathPart } from './hand-in-owners.ts';
 import { HEAD_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
 
 export interface BroughtFile {
-  /** Includes the folders. */
+  /** File path, including folders. */
   readonly path: string;
   readonly source: ByteSource;
   /** How many leading folders of `path` lie above the file or folder that the teacher selected. */
@@ -14,7 +15,7 @@ export interface BroughtFile {
 }
 
 export interface HandIn extends Content, Owner {
-  /** An archive appears in the path like a folder. */
+  /** File path. An archive appears in the path like a folder. */
   readonly path: string;
   readonly size: number;
   readonly inArchive: boolean;
@@ -27,16 +28,19 @@ export const HAND_IN_LIMITS = {
   files: 50_000,
   archiveDepth: 3,
   fileBytes: 64 * MB,
-  /** An archive inside another archive is decompressed into memory. */
+  /** Size limit for a nested archive, which is decompressed into memory. */
   innerArchiveBytes: 1_000 * MB,
-  /** The text of all runs stays in memory. */
+  /** Limit on the total text of all runs, which stays in memory. */
   textBytes: 300 * MB,
   /** Bounds the time spent on files that are read completely. */
   readBytes: 8_000 * MB,
 };
 const MAX_PATH_PARTS = 40;
 
-/** Added by an operating system. `index.html` is separate, because a platform adds one but it may also be a student's only file. */
+/**
+ * Matches files added by an operating system. `index.html` is handled separately: platforms add one, but it may also be a student's only
+ * file.
+ */
 const SYSTEM_FILE = /(^|[/\\])(__MACOSX[/\\].*|\.[^/\\]*|~\$[^/\\]*|Thumbs\.db|desktop\.ini)$/i;
 
 export const splitPath = (path: string): readonly string[] => path.split(/[/\\]/).filter((name) => name !== '' && name !== '.');
@@ -65,7 +69,7 @@ interface Location {
   readonly path: string;
   readonly parts: readonly PathPart[];
   readonly inputIndex: number;
-  /** The number of archives around the file. */
+  /** Number of archives that enclose the file. */
   readonly depth: number;
 }
 
@@ -104,7 +108,7 @@ class ClassReader {
     );
   }
 
-  /** Adds the archive's files to `found`, or returns the reason that the archive stays closed. */
+  /** Adds the archive's files to `found`, or returns an error if the archive cannot be opened. */
   private async readArchive({ path, parts, inputIndex, depth }: Location, name: string, source: ByteSource): Promise<readonly Content[]> {
     if (depth === this.limits.archiveDepth) return [unusable(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
     const refusal = depth === 0 ? null : this.checkSize(name, source.size, this.limits.innerArchiveBytes);

@@ -1,5 +1,4 @@
-// An assignment made from the moment that is shown: a question, goals, a time limit; given away as a link or a file. The run is cut here, so that
-// nothing that came after this moment goes with it.
+// Creates an assignment (question, goals, time limit) at the playhead, shared as a link or file. Later events are not included.
 import { useEffect, useState } from 'react';
 import { Download, Eye, Link, Trash2 } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -16,7 +15,7 @@ import { goalInWords } from './goal-words.ts';
 import { GoalPicker } from './GoalPicker.tsx';
 import './homework.css';
 
-/** Of a bookmark’s text, where question and goals stand. */
+/** Limited because the question and goals are stored in a bookmark's text. */
 const MOST_CHARACTERS = 1_500;
 
 export function AssignDialog() {

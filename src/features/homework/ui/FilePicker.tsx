@@ -1,4 +1,4 @@
-// A button that has files chosen, or a folder.
+// Button that opens a file or folder picker.
 import { useRef, type ChangeEvent } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';

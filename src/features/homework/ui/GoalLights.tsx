@@ -1,4 +1,4 @@
-// A light for each goal, asked of the engine whenever the run has changed. It stays on for as long as the branch has that moment.
+// Shows the status of each goal, refreshed when the run changes. A goal stays reached while the branch contains the event that reached it.
 import { useEffect, useState } from 'react';
 import { Circle, CircleCheck } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -14,7 +14,7 @@ import { goalInWords } from './goal-words.ts';
 
 interface GoalLightsProps {
   readonly assignment: Assignment;
-  /** How many events lie before the work begins. */
+  /** Number of events before the student's work starts. */
   readonly from: number;
 }
 

@@ -1,4 +1,4 @@
-// Adds a goal: picked from a list and filled in, or typed as a condition. What it comes to stands there as a sentence before it is added.
+// Form for adding a goal from a template or as a typed condition, with a plain-language preview.
 import { useState } from 'react';
 import { Plus } from 'lucide-react';
 import { parseCondition } from '../../../core/scenario/condition.ts';

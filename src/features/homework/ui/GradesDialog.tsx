@@ -1,5 +1,4 @@
-// The hand-ins of a class: dropped or chosen, graded as they come in, shown as a table of students and goals, as written answers to read one after
-// another, and as answers to lessons, summed up. Nothing leaves this page.
+// Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
 import { useState } from 'react';
 import { ClipboardCheck } from 'lucide-react';
 import { plural } from '../../../base/words.ts';

@@ -1,4 +1,4 @@
-// Below the hand-ins: how far the grading is, more files, and what is shown as a table for spreadsheets.
+// Footer of the grading dialog: progress, file pickers and CSV export.
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2 } from 'lucide-react';
 import { download } from '../../../ui/state/files.ts';
 import { forgetHandIns, takeAssignment, takeHandIns, type GradingState } from '../state/grading.ts';
@@ -12,7 +12,7 @@ import { rowsOf, type Row } from './rows.ts';
 interface GradesFootProps {
   readonly grading: GradingState;
   readonly rows: readonly Row[];
-  /** The answers in lessons are shown. */
+  /** True if the lesson answers view is active. */
   readonly lessons: boolean;
 }
 

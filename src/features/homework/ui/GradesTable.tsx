@@ -1,4 +1,4 @@
-// Students and goals: a cell says when a goal was reached, and opens that moment; where it was not, the end of the run.
+// Table of students and goals. A cell shows when the goal was reached and opens the run there, or at its end if the goal was not reached.
 import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -14,7 +14,7 @@ import { refusalOf, type Row } from './rows.ts';
 interface TableProps {
   readonly rows: readonly Row[];
   readonly goals: readonly string[];
-  /** The hand-in that was looked at last. */
+  /** ID of the most recently opened submission. */
   readonly open: number | null;
 }
 

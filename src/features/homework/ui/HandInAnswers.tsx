@@ -1,4 +1,4 @@
-// At the end of a lesson: what was answered as a file with one’s name in it, for a teacher who asked for it.
+// Saves the student's name and lesson answers as a file to submit to a teacher.
 import { useState } from 'react';
 import { FileCheck } from 'lucide-react';
 import type { Lesson } from '../../lessons/model/lesson.ts';

@@ -1,4 +1,4 @@
-// Over the sheet, while a teacher looks at a hand-in: whose it is, the next one, and back to the table.
+// Bar shown while a teacher reviews a submission: the student's name, previous and next buttons, and a button back to the table.
 import { ChevronLeft, ChevronRight, Table2 } from 'lucide-react';
 import { openDialog } from '../../../ui/state/choices.ts';
 import { openHandIn, useGrading } from '../state/grading.ts';

@@ -1,4 +1,4 @@
-// Assignments: those that come with Synod, for students who want to practise and teachers who want one ready; and what a teacher does with them.
+// Drawer with the built-in assignments and the teacher's tools.
 import { ClipboardCheck, ClipboardList, ClipboardPen, Play } from 'lucide-react';
 import { READY_ASSIGNMENTS, type ReadyAssignment } from '../model/assignments.ts';
 import { openTraceFile } from '../../../ui/state/actions.ts';
@@ -42,7 +42,7 @@ export function HomeworkDrawer() {
   );
 }
 
-/** The run that is open has an assignment, and its sheet was closed. */
+/** Offers to reopen the assignment panel if the user closed it for the open run. */
 function Hidden() {
   const assigned = useAssigned();
   const hidden = useChoices((c) => c.hiddenSheet);

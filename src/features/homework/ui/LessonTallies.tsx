@@ -1,4 +1,4 @@
-// What a class answered in lessons: by question, those first that most got wrong; and in each the wrong options first.
+// Totals of a class's lesson answers. The most missed questions come first, and wrong options precede the right one.
 import { Check, X } from 'lucide-react';
 import { tallyOf, type Answers } from '../../lessons/state/answers.ts';
 

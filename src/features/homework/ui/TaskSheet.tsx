@@ -1,5 +1,5 @@
-// The assignment beside its running cluster: the question, a light for each goal, the written answer, and "Hand in". The lights are the engine’s: it
-// judges here as it will when the hand-in is graded. Answer and name are kept with the run, as they are typed.
+// Student's panel for an assignment: question, goals, written answer and submit button. The engine evaluates goals exactly as it does when
+// grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useRef, useState } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X } from 'lucide-react';
 import { assignmentIn, type Assignment } from '../../../core/scenario/assignment.ts';
@@ -52,7 +52,7 @@ export function TaskSheet() {
         />
       </header>
       <HandInBar />
-      {/* By session: another run’s words never land in this one. */}
+      {/* Keyed by session, so that text typed for one run is never saved to another. */}
       <Sheet key={run.session} run={run} bookmark={bookmark} assignment={assignment} />
     </section>
   );
@@ -133,7 +133,7 @@ function Sheet({ run, bookmark, assignment }: SheetProps) {
   );
 }
 
-/** Where one acted before the assignment begins, nothing that follows can count. */
+/** Warns that the branch forked before the assignment's start and cannot be submitted. */
 function Astray({ bookmark }: { readonly bookmark: BookmarkFrame }) {
   return (
     <Status className="task-astray">

@@ -1,4 +1,4 @@
-// The written answers of a class, one after another, for reading.
+// Lists the students' written answers for the teacher to read.
 import { Play } from 'lucide-react';
 import { openHandIn } from '../state/grading.ts';
 import { Button } from '../../../ui/kit/Button.tsx';

@@ -1,8 +1,8 @@
-// Goals by name, as conditions of the scenario language: what is picked from a list, with its slot, node or command. Pure.
+// Goal templates, which build scenario-language conditions from a slot, node or command.
 
 export type FieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
 
-/** As typed. */
+/** Raw text of the goal form's fields. */
 export type Typed = Readonly<Record<FieldName, string>>;
 
 interface GoalKind {
@@ -48,5 +48,5 @@ export const FIELDS: Readonly<Record<FieldName, { readonly label: string; readon
 
 export const kindOf = (id: GoalKindId): GoalKind => GOAL_KINDS.find((k) => k.id === id)!;
 
-/** One space between words, and none where a field was left empty. */
+/** Builds the condition from a template, collapsing the whitespace that empty fields leave. */
 export const conditionOf = (id: GoalKindId, typed: Typed): string => kindOf(id).condition(typed).replace(/\s+/g, ' ').trim();

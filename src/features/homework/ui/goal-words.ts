@@ -1,4 +1,3 @@
-// A goal as a sentence, for people.
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { sayCondition } from '../../../core/scenario/say-condition.ts';
 import { termsOf, type Terms } from '../../../core/sim/terms.ts';
@@ -9,7 +8,7 @@ export function goalInWords(goal: string, t: Terms): string {
   return read.ok ? sayCondition(read.value, t) : goal;
 }
 
-/** In the words of the protocol that the class has run. */
+/** Describes the goals in the terminology of the protocol that the submissions use. */
 export function goalsOfClass(goals: readonly string[], rows: readonly Row[]): readonly string[] {
   const judged = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
   return goals.map((goal) => goalInWords(goal, termsOf(judged?.graded ?? undefined)));

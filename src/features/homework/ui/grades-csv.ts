@@ -1,5 +1,5 @@
-// What a class handed in as CSV: a row for each hand-in, with the virtual time at which each goal was reached; or for each answer in lessons, with who
-// chose it. Pure.
+// CSV exports for teachers: one row per submission with the virtual time of each goal, or one row per lesson answer option with the
+// students who chose it.
 import { tallyOf, type Answers } from '../../lessons/state/answers.ts';
 import { csvText, type Decimals } from '../../../ui/kit/csv.ts';
 import type { JudgedBy } from '../job/grading-protocol.ts';
@@ -8,7 +8,7 @@ import type { Row } from './rows.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
-/** Keeps a list of similar hand-ins small enough for a spreadsheet cell. */
+/** Keeps a list of similar submissions small enough for a spreadsheet cell. */
 export const MAX_CSV_NAMES = 300;
 
 export function gradesCsv(rows: readonly Row[], { goals }: JudgedBy, decimals: Decimals): string {

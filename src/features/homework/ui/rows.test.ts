@@ -1,4 +1,3 @@
-// The table of a class: whose hand-in it is, which are alike, and all of it for spreadsheets.
 import { describe, expect, it } from 'vitest';
 import type { HandIn } from '../submissions/hand-ins.ts';
 import type { GradedHandIn } from '../job/grading-protocol.ts';
@@ -49,15 +48,15 @@ const rows = rowsOf({
 });
 const row = (name: string): Row => rows.find((r) => r.name === name)!;
 
-describe('the rows of a class', () => {
-  it('are one for each student, by the platform’s name or else the file’s, and none for the assignment itself', () => {
+describe('grade rows', () => {
+  it('have one row per student, named by the platform or the file, and none for the assignment', () => {
     expect(rows.map((r) => r.name)).toEqual(['Ben Müller', 'Cem Kaya', 'Dana Öz', 'lovelaceada']);
     expect(row('Cem Kaya').author).toBe('Ada Lovelace');
     expect(row('lovelaceada').author).toBe('');
     expect(refusalOf(row('Dana Öz'))).toBe('d.pdf is a PDF.');
   });
 
-  it('name who did the same, who began with the same acts, and who wrote the same', () => {
+  it('list students with the same run, the same first actions or the same answer', () => {
     expect(row('lovelaceada')).toMatchObject({ sameRun: ['Ben Müller'], sameStart: ['Cem Kaya'], sameAnswer: ['Cem Kaya'] });
     expect(row('Cem Kaya')).toMatchObject({ sameRun: [], sameStart: ['lovelaceada', 'Ben Müller'], sameAnswer: ['lovelaceada'] });
     expect(row('Dana Öz')).toMatchObject({ sameRun: [], sameStart: [], sameAnswer: [] });
@@ -75,7 +74,7 @@ describe('the rows of a class', () => {
         'acts,same run as,same first acts as,same answer as,assignment changed,written answer,why,student ID,other files',
     ));
 
-  it('go into spreadsheets of both kinds', () => {
+  it('export to CSV with a decimal comma', () => {
     const lines = gradesCsv(rows, JUDGED_BY, '1,5').split('\n');
     expect(lines[0]).toContain('goals;Slot 8 is filled with a no-op (ms);acts');
     expect(lines[1]).toMatch(/^Ben Müller;Ben Müller;b\.synod\.json;;passed;1;1;1,5;5;lovelaceada;Cem Kaya;/);
@@ -83,7 +82,7 @@ describe('the rows of a class', () => {
   });
 });
 
-it('answers in lessons go into one, wrong ones first, and nothing of them is computed', () => {
+it('exports lesson answers with wrong options first and formulas escaped', () => {
   const options = [
     { text: 'Yes', right: true },
     { text: '=1+1', right: false },

@@ -1,13 +1,13 @@
-// The table of a class as data: a row for each hand-in, by name, with what its file says, how it was graded, and with which others it agrees. Pure.
+// Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
 import type { GradingState } from '../state/grading.ts';
 import { buildRoster, fileNameOf } from '../submissions/hand-in-roster.ts';
 import type { GradedHandIn } from '../job/grading-protocol.ts';
 
 export interface Row {
   readonly id: number;
-  /** By the learning platform; where it does not say, by the file, and last by its name. */
+  /** Student name from the learning platform, else the author in the file, else the file name. */
   readonly name: string;
-  /** Who the file says made it, where that is somebody else’s name. */
+  /** Author recorded in the file if it differs from the student's name, otherwise ''. */
   readonly author: string;
   readonly studentId: string;
   readonly path: string;
@@ -18,18 +18,18 @@ export interface Row {
   /** A challenge that belongs to no known student, and so may be the teacher's. */
   readonly mayBeAssignment: boolean;
   readonly late: boolean;
-  /** Null: not yet, or it cannot be read, and `refusal` says why. */
+  /** Null if the submission is not graded yet, or is unreadable (see `refusal`). */
   readonly graded: GradedHandIn | null;
   readonly refusal: string;
-  /** Names of those with every act at the very same moment. */
+  /** Students whose runs have identical actions at identical times. */
   readonly sameRun: readonly string[];
-  /** Names of those who began with the very same acts, and went on in another way. */
+  /** Students whose runs start with identical actions and then diverge. */
   readonly sameStart: readonly string[];
-  /** Names of those with the same written answer. */
+  /** Students with the same written answer. */
   readonly sameAnswer: readonly string[];
 }
 
-/** Lists of similar hand-ins are cut after `maxNames`, because a whole class may find the same short solution. */
+/** Lists of similar submissions are truncated to `maxNames`, because a whole class may find the same short solution. */
 export function rowsOf(
   { handIns, graded, assignmentIds }: Pick<GradingState, 'handIns' | 'graded' | 'assignmentIds'>,
   maxNames = 5,
@@ -77,7 +77,7 @@ interface Named {
   readonly graded: GradedHandIn | null;
 }
 
-/** Names by owner. */
+/** Student names, keyed by owner. */
 type Students = ReadonlyMap<Named['owner'], string>;
 
 /** Items with the key '' are left out. */
@@ -91,7 +91,7 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMa
   return groups;
 }
 
-/** Returns a lookup of the students whose hand-ins have the same key as a given hand-in. */
+/** Returns a lookup of the students whose submissions have the same key as a given submission. */
 function studentsBy(all: readonly Named[], keyOf: (graded: GradedHandIn) => string): (file: Named) => Students {
   const lookup = new Map<Named, Students>();
   for (const group of groupBy(all, ({ graded }) => (graded === null ? '' : keyOf(graded))).values()) {
@@ -112,20 +112,20 @@ function namesExcept(students: Students, excluded: Students, maxNames: number): 
   return count > maxNames ? [...names, `and ${count - maxNames} more`] : names;
 }
 
-/** Why the hand-in cannot be judged; '': it can, or it has not been yet. */
+/** Returns the reason that a submission cannot be graded, or '' if there is none. */
 export const refusalOf = ({ graded, refusal }: Row): string => (graded?.grade.verdict === 'refused' ? graded.grade.why : refusal);
 
 const nameOf = (h: { readonly student: string; readonly path: string }, author: string): string =>
   h.student || author || fileNameOf(h.path).replace(/\.synod(\.json)?$/, '');
 
-/** An answer of a few words may well be the same by chance. */
+/** Shorter answers are not compared, because they may match by chance. */
 const SHORT = 40;
 const squeezed = (text: string): string => {
   const plain = text.toLowerCase().replace(/\s+/g, ' ').trim();
   return plain.length < SHORT ? '' : plain;
 };
 
-/** `lovelaceada` and `Ada Lovelace` are one person: all letters of the one are in the other. */
+/** Whether two names belong to different people. Names with the same letters, such as `lovelaceada` and `Ada Lovelace`, match. */
 function isOther(name: string, author: string): boolean {
   const letters = (text: string): string =>
     [

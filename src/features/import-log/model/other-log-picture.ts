@@ -1,5 +1,5 @@
-// The log of another program as a picture: a line for each host, time downwards, an arrow where one learned of another's event, and beside each event
-// what the log says of it.
+// Draws an external program's log as a space-time diagram: one vertical line per host, time running downward, an arrow per message, and
+// each event's description at the right.
 import type { OtherEvent, OtherLog } from '../../../core/trace/other-log.ts';
 import { COLOURS, type Colours, type Theme } from '../../../core/view/picture/colours.ts';
 import { line, path, short, text, type Mark } from '../../../core/view/picture/marks.ts';
@@ -42,7 +42,7 @@ function eventMarks({ says }: OtherEvent, x: number, y: number, right: number, c
   ];
 }
 
-/** From one event's dot to just before another's. */
+/** Draws an arrow from one event's dot to the edge of another's. */
 function arrow(x0: number, y0: number, x1: number, y1: number, stroke: string): Mark {
   const [width, height] = [x1 - x0, y1 - y0];
   const length = Math.sqrt(width * width + height * height);

@@ -1,4 +1,4 @@
-// The log of another program that has come to the page: drawn in a dialog. The run at hand stays as it is.
+// Shows a log imported from another program in a dialog, without changing the open run.
 import { create } from 'zustand';
 import { looksLikeOtherLog, readOtherLog, type OtherLog } from '../../../core/trace/other-log.ts';
 import { openDialog } from '../../../ui/state/choices.ts';
@@ -7,7 +7,7 @@ import { showNotice } from '../../../ui/state/run-state.ts';
 
 export const useOtherLog = create<{ readonly name: string; readonly log: OtherLog | null }>()(() => ({ name: '', log: null }));
 
-/** Null: the text is something else. */
+/** Returns null if the text is not an external log. */
 export function showOtherLog(name: string, text: string): Opened | null {
   if (!looksLikeOtherLog(text)) return null;
   const log = readOtherLog(text);

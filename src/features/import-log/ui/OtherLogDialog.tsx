@@ -1,4 +1,4 @@
-// The log of another program as a space–time diagram, to look at and to take away.
+// Shows a log imported from another program as a space-time diagram that can be saved as SVG.
 import { useMemo } from 'react';
 import { Download } from 'lucide-react';
 import { plural } from '../../../base/words.ts';

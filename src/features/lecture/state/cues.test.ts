@@ -1,4 +1,3 @@
-// Which cue the class sees, which comes next, and that nothing of an answer is told before it is revealed.
 import { describe, expect, it } from 'vitest';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { classView, cueAfter, cueAt, NOTHING_ASKED } from './cues.ts';
@@ -16,24 +15,24 @@ const cue = (of: number, event: number) => ({ branch: of, event, at: event * 10,
 const bookmarks = [cue(1, 40), cue(1, 100), cue(1, 160)];
 const run = (branches: object[]) => ({ branches, bookmarks }) as unknown as RunFrame;
 const planned = run([branch(1, null, 0, true)]);
-/** The lecturer went to the second cue, crashed a node there, and played on. */
+/** The lecturer crashed a node at the second cue and continued on the new branch. */
 const strayed = run([branch(1, null, 0), branch(2, 1, 100, true)]);
 
 describe('cues', () => {
-  it('a question stands until the next cue', () => {
+  it('a cue stays active until the next one', () => {
     expect([39, 40, 99, 100].map((e) => cueAt(planned, e)?.title)).toEqual([undefined, '1/40', '1/40', '1/100']);
   });
-  it('go on in order; the last has none after it', () => {
+  it('advance in order and end after the last one', () => {
     expect([0, 40, 130, 160].map((e) => cueAfter(planned, e, 1)?.title)).toEqual(['1/40', '1/100', '1/160', undefined]);
   });
-  it('go on where they were, after an act in the past has begun a branch without any', () => {
+  it('continue along the planned branch after a fork that has no cues', () => {
     expect(cueAfter(strayed, 140, 1)?.title).toBe('1/160');
     expect(cueAfter(strayed, 140, null)).toBeUndefined();
   });
 });
 
-describe('what the class reads', () => {
-  it('has nothing of the answer before it is revealed, and nothing of the notes ever', () => {
+describe('the audience view', () => {
+  it('hides the answer until it is revealed, and never shows the notes', () => {
     const asked = classView(planned, 100, []);
     expect(asked).toEqual({
       sentence: '1/100',

@@ -1,4 +1,4 @@
-// The cues of a lecture are the run's bookmarks: which one the class sees at a moment, and which comes next. Questions only.
+// Queries for lecture cues, which are the run's bookmarks.
 import type { BookmarkQuestion } from '../../../core/history/about.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
@@ -8,12 +8,12 @@ type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
 
 export const keyOf = ({ branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): string => `${branch} ${event}`;
 
-/** The last one that has been come to on the way that is shown: its question stands until the next. */
+/** Returns the latest cue at or before `event` on the current path. Its question stays visible until the next cue. */
 export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnWay(run).findLast((b) => b.event <= event);
 
 /**
- * The next one. Where the lecturer has acted in the past, a branch has begun that has none: then those of `planned`, the branch that the lecture
- * follows, go on after the last one shown.
+ * Returns the next cue. If the lecturer has forked to a branch with no further cues, continues with those on `planned`, the branch that the
+ * lecture follows.
  */
 export function cueAfter(run: Run, event: EventNumber, planned: number | null): BookmarkFrame | undefined {
   const next = bookmarksOnWay(run).find((b) => b.event > event);
@@ -24,22 +24,22 @@ export function cueAfter(run: Run, event: EventNumber, planned: number | null): 
   return place < 0 ? undefined : way[place + 1];
 }
 
-/** What the class reads beside the cluster. */
+/** The text that the audience sees next to the cluster. */
 export interface ClassView {
-  /** Of the cue, at its own moment; otherwise null: what happens is told. */
+  /** The cue's title, when exactly at the cue. Otherwise null, and the event description is shown. */
   readonly sentence: string | null;
   readonly question: BookmarkQuestion | null;
-  /** How many characters it has with its answer: its letters are as large before the answer is shown as after. */
+  /** Character count including the answer, so that the font size does not change when it is revealed. */
   readonly length: number;
   readonly revealed: boolean;
-  /** The cluster is not shown. */
+  /** Hides the cluster. */
   readonly blank?: true;
 }
 
 export const NOTHING_ASKED: ClassView = { sentence: null, question: null, length: 0, revealed: false };
 export const BETWEEN_RUNS: ClassView = { ...NOTHING_ASKED, sentence: 'The cluster is starting.', blank: true };
 
-/** Until it is revealed, nothing of the answer is in it. */
+/** Builds the audience content. The answer is omitted until it is revealed. */
 export function classView(run: Run, event: EventNumber, revealed: readonly string[]): ClassView {
   const cue = cueAt(run, event);
   if (cue === undefined) return NOTHING_ASKED;

@@ -1,6 +1,7 @@
-// Listens for a projector's window: the one that “Present” has opened, or one that was open when this page was loaded again. Loaded first, so it is small.
+// Listens for a projector window, either newly opened by "Present" or left open across a reload of this page. Part of the initial bundle,
+// so keep it small.
 
-/** Its first word, said until it is answered. */
+/** Handshake message that the projector window repeats until it gets a reply. */
 export const HELLO = 'synod projector';
 
 export function hearProjector(): void {

@@ -1,5 +1,5 @@
-// A lecture: the class sees one cue after another. One press goes on: it reveals the answer that is due, or shows the next cue. One press takes that
-// back, exactly as it was. Loaded when a lecture begins.
+// Lecture mode. One key press reveals the pending answer or shows the next cue, and another restores the previous view exactly. Loaded when
+// a lecture starts.
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
@@ -13,7 +13,7 @@ import { frameSource, latestFrame, virtualNow } from '../../../ui/state/frame-so
 import { closeProjector, connect, expect } from './projector.ts';
 import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
-/** What was shown when a press led on. */
+/** Snapshot of the view before a forward step, used to go back. */
 interface View extends Pick<Choices, 'selection' | 'logFirst'>, Pick<LectureState, 'revealed' | 'planned' | 'further'> {
   readonly run: string;
   readonly branch: number;
@@ -22,16 +22,16 @@ interface View extends Pick<Choices, 'selection' | 'logFirst'>, Pick<LectureStat
 }
 
 export interface LectureState {
-  /** ms since 1970. */
+  /** Start time in ms since the Unix epoch. */
   readonly began: number;
-  /** The branch whose cues are shown, though an act in the past may have left it. */
+  /** Branch whose cues are presented, even if an action in the past has since forked another branch. */
   readonly planned: number | null;
-  /** Cues whose answer has been shown, by their key. */
+  /** Keys of the cues whose answers have been revealed. */
   readonly revealed: readonly string[];
   readonly left: readonly View[];
-  /** A lesson is given, and goes on with another run. */
+  /** Where the presented lesson continues in another run, or null. */
   readonly further: Further | null;
-  /** Another run of the lesson is being opened. */
+  /** True while another run of the lesson is being opened. */
   readonly opening: boolean;
 }
 
@@ -39,12 +39,12 @@ const NOT_BEGUN: LectureState = { began: 0, planned: null, revealed: [], left: [
 
 export const useLecture = create<LectureState>()(() => NOT_BEGUN);
 
-/** What the class reads: by the lecture of this window, or as the lecturer's window says. */
+/** Content shown to the audience, computed from this window's lecture or received from the presenter window. */
 export const useClassView = create<ClassView>()(() => NOTHING_ASKED);
 
 const watch = { stop: (): void => undefined };
 
-/** `opened`: the projector's window; null where there is none, or the browser has blocked it. */
+/** `opened` is the projector window, or null if there is none or the browser blocked it. */
 export async function begin(where: 'two' | 'one', opened: Window | null): Promise<void> {
   const { lecture } = useChoices.getState();
   if (where === 'two') expect(opened);
@@ -73,24 +73,24 @@ function firstCue(): BookmarkFrame | undefined {
   return run === null ? undefined : cueAfter(run, -1, null);
 }
 
-/** The stops of a lesson are cues: those of one run, then those of the next. */
+/** Opens one run of a lesson with its stops as cues, and goes to the first cue. */
 const give = (lesson: Further, left: readonly View[] = []): Promise<void> =>
   unseen(async () => {
     const given = await (await import('./lesson-lecture.ts')).giveLesson(lesson);
     if (given === null) return;
     useLecture.setState({ further: given.further, revealed: [], left });
-    // Where the run was opened is its end: nothing leads back there.
+    // The run opens at its end, so that position is not added to the history.
     const first = firstCue();
     if (first !== undefined) await goToBookmark(first);
   });
 
-/** A run opens at its end, which would give the answers away: the class sees no cluster until the right moment is shown. */
+/** Hides the cluster from the audience while a run opens. A run opens at its end, which would reveal the answers. */
 async function unseen(open: () => Promise<void>): Promise<void> {
   useLecture.setState({ opening: true });
   await open().finally(() => useLecture.setState({ opening: false }));
 }
 
-/** A projector's window is there: the one that was asked for, or one that was open when this page was loaded again. */
+/** Connects to a projector window, either newly opened or left open across a reload of this page. */
 export function meet(window: Window): void {
   if (useChoices.getState().lecture === 'off') start();
   useChoices.setState((c) => {
@@ -99,7 +99,7 @@ export function meet(window: Window): void {
   connect(window, useClassView.getState, (changed) => useClassView.subscribe(changed));
 }
 
-/** In what was the projector's window: the lecturer's is closed, and this one begins an engine of its own. */
+/** Continues the lecture in the projector window, with its own engine, after the presenter window has closed. */
 export function carryOn(revealed: boolean): void {
   start();
   const { run, frame } = useRunState.getState();
@@ -133,7 +133,7 @@ function start(): void {
     useRunState.subscribe((now, before) => now.run !== before.run && look()),
     useRunState.subscribe(({ run }, before) => {
       if (run?.session === before.run?.session) return;
-      // Another run has cues of its own. With the same ones it is this run, which an engine of another window goes on with.
+      // Reset progress if the cues differ. Identical cues mean that the same run was taken over by another window's engine.
       const same = JSON.stringify(run?.bookmarks) === JSON.stringify(before.run?.bookmarks);
       useLecture.setState({
         planned: run?.branches.find((b) => b.current)?.id ?? null,
@@ -147,7 +147,7 @@ function start(): void {
   void findFurther();
 }
 
-/** The run at hand may be one of a lesson, left from an earlier lecture. */
+/** Restores the lesson continuation if the open run is a lesson run from an earlier lecture. */
 async function findFurther(): Promise<void> {
   const { run } = useRunState.getState();
   if (run === null || run.bookmarks.length === 0 || useLecture.getState().opening) return;
@@ -155,13 +155,11 @@ async function findFurther(): Promise<void> {
   if (useRunState.getState().run?.session === run.session && useLecture.getState().further === null) useLecture.setState({ further });
 }
 
-// Presses ---------------------------------------------------------------------------------------------------------------
-
 const presses = { last: Promise.resolve(), waiting: 0 };
-/** Pressed faster than the run can be shown, no more than this is made up for. */
+/** Maximum queued navigation steps. Further key presses are dropped. */
 const MOST_WAITING = 3;
 
-/** Each press begins where the one before has led. */
+/** Serializes navigation steps, so that each starts after the previous one has finished. */
 function inTurn(act: () => Promise<void>): Promise<void> {
   if (presses.waiting >= MOST_WAITING) return presses.last;
   presses.waiting++;
@@ -169,7 +167,7 @@ function inTurn(act: () => Promise<void>): Promise<void> {
   return presses.last;
 }
 
-/** On by one: the answer that is due, or the next cue. */
+/** Reveals the pending answer, or shows the next cue. */
 export const goOn = (): Promise<void> =>
   inTurn(async () => {
     const { due, next } = stands();
@@ -187,7 +185,7 @@ export const goOn = (): Promise<void> =>
     });
   });
 
-/** The next cue, whether or not an answer is due. */
+/** Shows the next cue, even if an answer is pending. */
 export const skip = (): Promise<void> =>
   inTurn(async () => {
     const { next } = stands();
@@ -200,7 +198,7 @@ export const reveal = (): Promise<void> =>
     if (due !== undefined) revealNow(due);
   });
 
-/** Takes back the last press on; where there is none, to the cue before. */
+/** Undoes the last forward step, or goes to the previous cue if the history is empty. */
 export const goBack = (): Promise<void> =>
   inTurn(async () => {
     dismissNotice('key');
@@ -215,7 +213,7 @@ export const goBack = (): Promise<void> =>
     }
     const { further: after } = view;
     if (after === null || after === further) return backTo(view, left.slice(0, -1));
-    // It is in the lesson’s run before this one.
+    // The view belongs to the lesson's previous run.
     await unseen(async () => {
       const { reopenRunBefore } = await import('./lesson-lecture.ts');
       if (await reopenRunBefore(after, view.run)) await backTo(view, left.slice(0, -1));
@@ -232,12 +230,12 @@ async function backTo(view: View, left: readonly View[]): Promise<void> {
 }
 
 interface Stands {
-  /** Its question is asked, and not answered yet. */
+  /** The current cue, if its answer has not been revealed yet. */
   readonly due: BookmarkFrame | undefined;
   readonly next: BookmarkFrame | undefined;
 }
 
-/** Where the lecture stands at the moment shown. */
+/** Returns the unanswered cue and the next cue at the playhead. */
 export function stands(event = latestFrame()?.event, { revealed, planned } = useLecture.getState()): Stands {
   const { run } = useRunState.getState();
   if (run === null || event === undefined) return { due: undefined, next: undefined };
@@ -258,7 +256,7 @@ async function show(cue: BookmarkFrame): Promise<void> {
 
 const remember = (): void => useLecture.setState({ left: withViewShown() });
 
-/** The views that were left, and the one that is shown now. */
+/** Returns the view history with the current view appended. */
 function withViewShown(): readonly View[] {
   const { left, revealed, planned, further } = useLecture.getState();
   const frame = latestFrame();

@@ -1,4 +1,4 @@
-// The lesson that is open given as a lecture: its run up to its last stop, with a cue at each. Loaded when a lecture needs it.
+// Presents the open lesson as a lecture: each run is played to its last stop, with a cue at every stop. Loaded on demand.
 import { cuesOfLesson, withQuestionInNotes } from '../../lessons/model/cues-of-lesson.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
@@ -13,7 +13,7 @@ import { useOwnLessons } from '../../lessons/state/own-lessons.ts';
 import { readOwn } from '../../lessons/state/read-own.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-/** Where the lesson goes on with another run. */
+/** The stop at which a lesson continues in another run. */
 export interface Further {
   readonly lesson: Lesson;
   readonly stop: number;
@@ -25,7 +25,7 @@ export function openLesson(): Further | null {
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
-/** What follows a run that was given before the page was loaded again. Its title names the lesson, and its cues name the stops. */
+/** Finds the continuation of a run presented before a page reload, by matching its title to a lesson and its cues to stops. */
 export function furtherOf({ title, bookmarks }: RunFrame): Further | null {
   const own = useOwnLessons.getState().lessons.flatMap(({ id }) => readOwn(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
@@ -41,7 +41,7 @@ export function furtherOf({ title, bookmarks }: RunFrame): Further | null {
 
 const after = (lesson: Lesson, last: number): Further | null => (last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null);
 
-/** Opens the run of that stop with its cues; null where it was not opened. `further`: what follows it in another run. */
+/** Opens the run that contains the stop and adds its cues. Returns the lesson's continuation, or null if the run did not open. */
 export async function giveLesson({ lesson, stop }: Further): Promise<{ readonly further: Further | null } | null> {
   const last = lastStops(lesson).find((s) => s >= stop)!;
   const opened = await openLessonRun(lesson, last);
@@ -54,7 +54,7 @@ export async function giveLesson({ lesson, stop }: Further): Promise<{ readonly 
   return { further: after(lesson, last) };
 }
 
-/** Opens the run that came before this stop, with all that was done in it. Where the browser has not kept it, it is made again. */
+/** Reopens the stored run that precedes this stop, including the user's actions. Recreates the run if it is not stored. */
 export async function reopenRunBefore({ lesson, stop }: Further, id: string): Promise<boolean> {
   const stored = useRunState.getState().run?.storage.kind === 'indexeddb';
   const runs = stored ? await engine.request('runs').catch(() => []) : [];

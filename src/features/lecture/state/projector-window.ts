@@ -1,9 +1,9 @@
-// The window for the projector, opened by a press: browsers allow no other, so it is opened before anything is loaded. What is said to it stands in
-// projector.ts. The two windows know one another by `opener`, which works over plain http and from a file, in every browser.
+// Opens the projector window. Browsers allow popups only during a user gesture, so this happens before any code is loaded. The windows
+// connect through `opener`, which works in every browser, over plain HTTP and from a file. The message protocol is in projector.ts.
 import { PROJECTOR_HASH } from '../../../ui/state/alone.ts';
 import { home } from '../../../ui/state/tab.ts';
 
-/** Null: the browser has blocked it. One that is open already comes forward. */
+/** Returns null if the browser blocks the popup. An existing projector window is reused. */
 export function openProjector(): Window | null {
   const address = new URL(location.href);
   address.hash = PROJECTOR_HASH;
@@ -11,15 +11,15 @@ export function openProjector(): Window | null {
   return opened === null || opened.closed ? null : opened;
 }
 
-/** A lecture begins: with a window for the projector beside this one, or in this one. */
+/** Starts a lecture, either with a separate projector window ('two') or in this window ('one'). */
 export function present(where: 'two' | 'one'): void {
   const opened = where === 'two' ? openProjector() : null;
   void import('./lecture.ts').then(({ begin }) => begin(where, opened));
 }
 
-/** Of whatever window this runs in; some browsers have none, on phones. */
+/** Toggles full screen for the current window. Some phone browsers lack the Fullscreen API. */
 export async function toggleFullScreen(): Promise<void> {
-  // Refused where the press was not made in this window.
+  // The request is rejected if the user gesture happened in another window.
   if (document.fullscreenElement === null) await document.documentElement.requestFullscreen?.().catch(() => undefined);
   else await document.exitFullscreen();
 }

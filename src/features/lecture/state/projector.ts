@@ -1,5 +1,5 @@
-// This window's end of the link to the projector's: it passes on each frame, what the class reads, and what is pointed at; and takes the keys that are
-// pressed there, since a presentation remote speaks to whichever window was clicked last. One engine serves both.
+// Presenter side of the connection to the projector window, so that one engine serves both. Sends frames, the audience view and the
+// selection. Receives key presses, because a presentation remote targets whichever window has focus.
 import { create } from 'zustand';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { useChoices, type Choices } from '../../../ui/state/choices.ts';
@@ -13,35 +13,35 @@ export type ToProjector =
   | { readonly run: RunFrame }
   | { readonly view: ClassView }
   | { readonly look: Look }
-  /** A run that no browser keeps, as a trace: the projector's window can go on with it alone. */
+  /** Trace of a run that is not persisted, so that the projector window can continue on its own. */
   | { readonly trace: string }
-  /** Said again and again, since the last word of a page that is left may not arrive. */
+  /** Heartbeat. Needed because the `left` message of a closing page may be lost. */
   | { readonly here: true }
-  /** This page is left, or loaded again. */
+  /** The presenter page is closing or reloading. */
   | { readonly left: true };
 
 export type FromProjector =
-  /** The last frame is on the screen. */
+  /** The latest frame has been painted. */
   { readonly painted: true } | { readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'repeat'> };
 
 export type Look = Pick<Choices, 'selection' | 'hoverCommand' | 'hoverFlight' | 'theme'>;
 
-/** blocked: the browser allowed no window · closed: somebody has closed it. */
+/** Projector window status. 'blocked': the browser blocked the popup. 'closed': the user closed the window. */
 export const useProjector = create<{ readonly state: 'none' | 'opening' | 'open' | 'blocked' | 'closed' }>()(() => ({ state: 'none' }));
 
 const LOOK_MILLIS = 500;
-/** Saving takes the engine's time. */
+/** Minimum interval between trace exports, which use engine time. */
 const SAVE_MILLIS = 3_000;
 
 const link = { window: null as Window | null, stop: (): void => undefined, savedAt: 0 };
 
-/** Shows whether the window that was asked for is there; it speaks first. */
+/** Records whether the popup opened or was blocked. The projector window then starts the handshake. */
 export function expect(opened: Window | null): void {
   if (opened === null) useProjector.setState({ state: 'blocked' });
   else if (opened !== link.window) useProjector.setState({ state: 'opening' });
 }
 
-/** A projector's window has said its first word. `view`: what the class reads, now and later. */
+/** Connects to a projector window that has sent its handshake. `view` returns the audience view, and `onView` subscribes to its changes. */
 export function connect(to: Window, view: () => ClassView, onView: (changed: () => void) => () => void): void {
   link.stop();
   link.window = to;
@@ -64,11 +64,11 @@ export function connect(to: Window, view: () => ClassView, onView: (changed: () 
   ];
   const hear = ({ data, source }: MessageEvent<FromProjector>): void => {
     if (source !== to || typeof data !== 'object') return;
-    // A window that is covered paints nothing, and the engine would wait for it.
+    // A hidden window does not paint, so acknowledge the frame for it to keep the engine running.
     if ('painted' in data && document.visibilityState === 'hidden') engine.request('painted').catch(() => undefined);
     if ('key' in data) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...data.key, bubbles: true, cancelable: true }));
   };
-  // The last word: after it the other window asks again until it is answered.
+  // After `left`, the projector window repeats its handshake until it gets a reply.
   const leave = (): void => {
     link.stop();
     say({ left: true });
@@ -90,7 +90,6 @@ export function connect(to: Window, view: () => ClassView, onView: (changed: () 
   useProjector.setState({ state: 'open' });
 }
 
-/** The lecture is over: the window that it had opened goes. */
 export function closeProjector(): void {
   const { window: opened } = link;
   link.stop();
@@ -105,7 +104,7 @@ function sayRun(run: RunFrame, say: (word: ToProjector) => void): void {
   const now = performance.now();
   if (run.storage.kind !== 'memory' || now - link.savedAt < SAVE_MILLIS) return;
   link.savedAt = now;
-  // Refused or lost: then the projector's window has the one before.
+  // On failure, the projector window keeps the previous trace.
   engine
     .request('save')
     .then(({ text }) => say({ trace: text }))

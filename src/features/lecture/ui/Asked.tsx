@@ -1,20 +1,20 @@
-// The question that the class is asked, in letters for the last row; and its answer, once that is revealed.
+// Shows a cue's question to the audience in large type, and its answer once revealed.
 import { Check } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/about.ts';
 import { letterOf } from '../../../core/view/words.ts';
 
-/** Characters of a question with its answers that can be set in the largest letters. */
+/** Character limits, for a question plus its answers, of the large and medium font sizes. */
 const FEW = 150;
 const MANY = 420;
 
 interface AskedProps {
   readonly question: BookmarkQuestion;
-  /** In characters, with its answer. */
+  /** Length of the question and its answer, in characters. */
   readonly length: number;
   readonly revealed: boolean;
 }
 
-/** When the answer is revealed, nothing that was there moves. */
+/** Revealing the answer does not shift the existing layout. */
 export function Asked({ question: { ask, answers, why }, length, revealed }: AskedProps) {
   return (
     <section className="asked" aria-label="Question" data-size={length <= FEW ? 'large' : length <= MANY ? 'medium' : 'small'}>

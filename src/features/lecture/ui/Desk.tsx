@@ -1,4 +1,4 @@
-// The lecturer's panel: what the class reads now, the notes that only the lecturer reads, the answer that is due, and what comes next.
+// Presenter's panel: the current cue, private notes, the pending answer and the next cue.
 import { useEffect, useState } from 'react';
 import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -68,7 +68,7 @@ export function Desk() {
   );
 }
 
-/** The window for the projector: what to do with it, or what has become of it. */
+/** Shows the projector window's status and what to do next. */
 function Window() {
   const { state } = useProjector();
   if (state === 'open')
@@ -97,7 +97,7 @@ function Window() {
 
 interface NowProps {
   readonly cue: BookmarkFrame;
-  /** Its own moment is shown. */
+  /** True if the playhead is at the cue's event. */
   readonly here: boolean;
   readonly answered: boolean;
   readonly readOnly: boolean;
@@ -140,7 +140,7 @@ function Now({ cue, here, answered, readOnly }: NowProps) {
 
 interface NextProps {
   readonly next: BookmarkFrame | undefined;
-  /** After the last cue of this run. */
+  /** Where the lesson continues after the last cue of this run. */
   readonly lesson: LectureState['further'];
   readonly any: boolean;
 }
@@ -178,7 +178,7 @@ const NoCues = ({ readOnly }: { readonly readOnly: boolean }) => (
 
 const MINUTE_MILLIS = 60_000;
 
-/** For how long the lecture has been going on. */
+/** Shows the elapsed lecture time in minutes. */
 function Minutes({ since }: { readonly since: number }) {
   const [minutes, setMinutes] = useState(0);
   useEffect(() => {

@@ -1,5 +1,5 @@
-// What the class sees, on a projector's window or in the only one: the cluster, one sentence, and the question. Nothing here lies in the future of the
-// moment shown, and no letter is under 24 px on a screen of 1920 × 1080.
+// Audience view: the cluster, a caption and the question. It reveals nothing after the playhead, and all text is at least 24 px at 1920 ×
+// 1080.
 import { ChevronLeft, ChevronRight, Expand, MonitorUp, Pause, Play, X } from 'lucide-react';
 import { togglePlay } from '../../../ui/state/actions.ts';
 import { useChoices } from '../../../ui/state/choices.ts';
@@ -27,7 +27,7 @@ export function Hall() {
   );
 }
 
-/** So many characters fit into two lines of large letters. */
+/** Number of characters that fit in two lines at the large font size. */
 const SHORT = 110;
 
 const Sentence = ({ text }: { readonly text: string }) => (
@@ -36,7 +36,7 @@ const Sentence = ({ text }: { readonly text: string }) => (
   </p>
 );
 
-/** Seen while the pointer is in the projector's window, and gone when it is back on the lecturer's screen. */
+/** Visible only while the pointer is in the projector window. */
 const FullScreen = () => (
   <button type="button" className="hall-full" onClick={() => void toggleFullScreen()}>
     <Expand aria-hidden />
@@ -44,7 +44,7 @@ const FullScreen = () => (
   </button>
 );
 
-/** Of the only window: signs without words, since the class sees them too. */
+/** Controls for single-window mode. Icons only, because the audience sees them too. */
 function Acts() {
   const playing = useRunState((s) => s.playing);
   return (

@@ -1,4 +1,4 @@
-// How one presents to a class: with a window for the projector, in this window, or this page in large letters.
+// Menu of presentation modes: two screens, one screen, or large text.
 import { ALargeSmall, MonitorUp, Presentation } from 'lucide-react';
 import { togglePresenter, useChoices } from '../../../ui/state/choices.ts';
 import { present } from '../state/projector-window.ts';

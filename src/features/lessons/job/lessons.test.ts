@@ -1,5 +1,5 @@
-// Lessons as they are taken: stop by stop through the worker, at the lesson's pace and at once. Each stop must be the very moment that the
-// lesson's scenario ends at, so that going on and coming back lead to the same run.
+// Runs each lesson stop by stop through the worker, paced and unpaced. Each stop must match the end of its scenario exactly, so that
+// advancing to a stop and returning to it give the same run.
 import { describe, expect, it } from 'vitest';
 import { LESSONS, lastStops, scenarioAt, type Lesson, type LessonStop } from '../model/index.ts';
 import { Page } from '../../../runtime/host/testing.ts';
@@ -28,12 +28,14 @@ async function take(lesson: Lesson, paced: boolean): Promise<void> {
 }
 
 describe.each(LESSONS.map((l, i) => [l.title, l, i] as const))('%s', (_title, lesson, index) => {
-  it('is the same run whether one goes on at its pace or comes back to a stop', { tags: [index % 4 === 0 ? 'slow' : 'soak'] }, () =>
-    take(lesson, true),
+  it(
+    'gives the same run whether a stop is reached by paced playback or opened directly',
+    { tags: [index % 4 === 0 ? 'slow' : 'soak'] },
+    () => take(lesson, true),
   );
-  it('is the same run when the way is skipped', () => take(lesson, false));
+  it('gives the same run when playback is skipped', () => take(lesson, false));
 
-  it.each(lastStops(lesson))('is a file below 10 kB, which opens as the same run, at stop %i', { tags: ['slow'] }, async (last) => {
+  it.each(lastStops(lesson))('saves a file under 10 kB that reopens as the same run, at stop %i', { tags: ['slow'] }, async (last) => {
     const page = await Page.open();
     await page.ask('open-scenario', { title: lesson.title, scenario: scenarioAt(lesson, last) });
     const digest = await page.ask('digest');

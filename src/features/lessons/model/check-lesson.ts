@@ -1,11 +1,11 @@
-// Whether a lesson can be taken as it is written: its runs are executed to each stop, and what is to be tried must be left to try. Takes as long as the runs do.
+// Validates a lesson by running it: every stop must be reachable, and no task's goal may already hold. Takes as long as the lesson's runs.
 import type { Result } from '../../../base/result.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { mistakeOf } from './lesson-scenarios.ts';
 import type { Mistake, ReadLesson } from './parse-lesson.ts';
 import { lastStops } from './script.ts';
 
-/** Returns the parser's mistakes or, if there are none, those found by running the scenarios with `open`. */
+/** Returns the parse errors or, if there are none, the errors found by running the scenarios with `open`. */
 export function checkLesson(
   { lesson, mistakes, scenarios, stopLines }: ReadLesson,
   open: (scenario: string) => Result<unknown> = openScenario,

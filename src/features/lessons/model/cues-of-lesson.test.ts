@@ -1,11 +1,11 @@
-// Every lesson of the course can be given as a lecture: its stops are cues, and what a cue has no room for is in the notes.
+// Every course lesson must convert to lecture cues within the bookmark limits.
 import { describe, expect, it } from 'vitest';
 import { ABOUT_LIMITS } from '../../../core/history/about.ts';
 import { cuesOfLesson } from './cues-of-lesson.ts';
 import { LESSONS } from './index.ts';
 import { plainText } from '../../../core/markdown/markup.ts';
 
-describe('a lesson as a lecture', () => {
+describe('converting a lesson to a lecture', () => {
   it.each(LESSONS.map((l) => [l.id, l] as const))('%s', (_, lesson) => {
     for (let stop = 0; stop < lesson.stops.length;) {
       const { cues, last } = cuesOfLesson(lesson, stop);

@@ -1,4 +1,5 @@
-// A lesson as a lecture: each stop is a cue. Its title is the sentence for the class, its text the lecturer's notes, its question is asked.
+// Converts a lesson to a lecture with one cue per stop. The stop's title is shown to the class, its text becomes the presenter notes, and
+// its question becomes the cue's question.
 import { ABOUT_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/about.ts';
 import type { Lesson } from './lesson.ts';
 import { plainBlocks, plainText } from '../../../core/markdown/markup.ts';
@@ -9,7 +10,7 @@ import { visitStops } from './visit-stops.ts';
 
 export interface LessonCues {
   readonly cues: readonly Omit<Bookmark, 'branch'>[];
-  /** The last stop of the run; the next one begins another. */
+  /** Index of the run's last stop. The next stop starts another run. */
   readonly last: number;
 }
 
@@ -25,7 +26,7 @@ export function cuesOfLesson(lesson: Lesson, stop: number, eventsAtStops?: reado
   for (const event of events) {
     const cue = cueAt(lesson, at++, event);
     const before = cues.at(-1);
-    // A moment has one cue: what else a lesson asks there, the lecturer finds in the notes.
+    // An event can have only one cue, so further stops at the same event go into the presenter notes.
     if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);
     else cues.push(cue);
   }
@@ -78,7 +79,7 @@ function askedAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
 
 const truncate = (text: string, room: number): string => (text.length <= room ? text : `${text.slice(0, room - 1)}…`);
 
-/** The first ones, as many as fit. */
+/** Keeps as many leading sentences as fit. */
 function wholeSentences(text: string, room: number): string {
   if (text.length <= room) return text;
   const head = text.slice(0, room);
@@ -87,7 +88,7 @@ function wholeSentences(text: string, room: number): string {
   return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, room);
 }
 
-/** The last ones, as many as fit. */
+/** Keeps as many trailing sentences as fit. */
 function lastSentences(text: string, room: number): string {
   if (text.length <= room) return text;
   const cut = text.length - room;

@@ -1,7 +1,7 @@
-// Collects the mistakes and warnings found while a lesson is parsed.
+// Collects the errors and warnings found while parsing a lesson.
 
 export interface Mistake {
-  /** Counted from 1. */
+  /** One-based line number. */
   readonly line: number;
   readonly says: string;
 }
@@ -21,7 +21,7 @@ export class Diagnostics {
     if (last?.line !== line || last.says !== says) this.warnings.push({ line, says });
   }
 
-  /** The first mistakes and warnings, in the order of the text. */
+  /** Returns the first errors and warnings, sorted by line. */
   result(): { readonly mistakes: readonly Mistake[]; readonly warnings: readonly Mistake[] } {
     const first = (all: readonly Mistake[]): Mistake[] => [...all].sort((a, b) => a.line - b.line).slice(0, MAX_DIAGNOSTICS);
     return { mistakes: first(this.mistakes), warnings: first(this.warnings) };

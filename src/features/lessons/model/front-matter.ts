@@ -1,4 +1,3 @@
-// Reads the YAML front matter at the start of a lesson.
 import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
 import type { Diagnostics } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';

@@ -1,4 +1,4 @@
-// The course: its lessons in order of rising difficulty, and under what heading. Each is a text in course/.
+// The built-in course: its lessons in order of increasing difficulty, grouped into parts. The lesson texts are in course/.
 import { assert } from '../../../base/assert.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
@@ -36,7 +36,7 @@ export const LESSON_PARTS: readonly LessonPart[] = [
 
 export const LESSONS: readonly Lesson[] = LESSON_PARTS.flatMap((p) => p.lessons);
 
-/** One of them by its id. */
+/** Returns the course lesson with this ID, which must exist. */
 export function courseLesson(id: string): Lesson {
   const lesson = LESSONS.find((l) => l.id === id);
   assert(lesson !== undefined, 'the course has the lesson', { id });

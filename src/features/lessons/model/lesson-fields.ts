@@ -1,4 +1,4 @@
-// The items of a lesson that say one thing each, as `- Speed: 10 ms a second`: their names, and what they mean.
+// Names and parsers for the fields of a lesson, which are list items such as `- Speed: 10 ms a second`.
 import { YOU } from '../../../base/units.ts';
 import { readMicros } from '../../../core/scenario/words.ts';
 import type { Look } from './lesson.ts';
@@ -56,7 +56,7 @@ const PANELS: Readonly<Record<Look['panel'], true>> = {
   roles: true,
 };
 
-/** `log n2 n3 slot 2: no vote on n2, n3`. Or a sentence. */
+/** Parses a `Look at` value such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if it is invalid. */
 export function readLook(text: string): Look | string {
   const colon = text.indexOf(':');
   const label = text.slice(colon + 1).trim();
@@ -87,7 +87,7 @@ const numbersOf = (words: readonly string[], pattern: RegExp): number[] =>
     return found === null ? [] : [Number(found[1])];
   });
 
-/** `10 ms a second`, as virtual seconds a second; null where it is none. */
+/** Parses a speed such as `10 ms a second` into virtual seconds per real second. Returns null if it is invalid. */
 export function readSpeed(text: string): number | null {
   const found = /^([\d.]+)\s*(us|µs|ms|s)\b(\s+(a|per|each)\s+second)?$/.exec(text.trim());
   const micros = found === null ? null : readMicros(`${found[1]}${found[2]}`);

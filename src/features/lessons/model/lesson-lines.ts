@@ -26,7 +26,7 @@ export function optionOf(item: string): { readonly text: string; readonly right:
   return match === null ? null : { text: match[2]!, right: match[1] !== undefined };
 }
 
-/** A name for a title that has none: `the-leader-dies`. */
+/** Derives an ID such as `the-leader-dies` from a title that has no explicit ID. */
 export const idOf = (title: string): string =>
   title
     .toLowerCase()

@@ -1,4 +1,4 @@
-// A run with bookmarks, written as a lesson: the lesson’s own text leads to the same events, whatever was done in the run.
+// A lesson exported from a run with bookmarks must reproduce that run, whatever its inputs.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../core/history/run.ts';
@@ -14,7 +14,7 @@ import { parseLesson } from './parse-lesson.ts';
 import { rightOf } from './right-answer.ts';
 import { scenarioAt } from './script.ts';
 
-/** The run with a bookmark at each of these events. */
+/** Builds a run with a bookmark at each of these events. */
 function marked(header: RunHeader, journal: readonly JournalEntry[], events: readonly number[]): Run {
   const tip = events.at(-1)!;
   const bookmarks = events.map((event, i) => ({ branch: 0, event, title: `Moment ${i % 2}`, text: '# See\n- this\n\nand that' }));
@@ -22,7 +22,9 @@ function marked(header: RunHeader, journal: readonly JournalEntry[], events: rea
   return { title: 'A random run', author: '', notes: 'Notes', bookmarks, header, branches, journal: new Map([[0, journal]]), current: 0 };
 }
 
-/** Where everything stands then. An input that was refused is an event of the run and none of the lesson, so that events cannot be compared. */
+/**
+ * Summarizes the world's state. Events cannot be compared directly, because a rejected input is an event in the run but not in the lesson.
+ */
 function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: number): readonly string[] {
   const world = makeWorld(header);
   const inputs = new Map(journal.map((e) => [e.event, e]));
@@ -40,8 +42,8 @@ function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: nu
   ];
 }
 
-describe('a run as a lesson', () => {
-  it('asks what its bookmarks ask', () => {
+describe('exporting a run as a lesson', () => {
+  it('converts bookmark questions to lesson questions', () => {
     const { header, journal } = runSeed(1);
     const run = marked(header, journal, [10, 20, 30]);
     const answers = [
@@ -68,7 +70,7 @@ describe('a run as a lesson', () => {
     expect(third!.question).toMatchObject({ answered: 'at-once', options: [{ reply: 'Right. Its time-out ends first.' }, { reply: '' }] });
   });
 
-  it.each([1, 2, 3, 5, 8, 13, 21, 34])('leads to the same moments: seed %i', (seed) => {
+  it.each([1, 2, 3, 5, 8, 13, 21, 34])('reaches the same states as the run: seed %i', (seed) => {
     const { header, journal, events } = runSeed(seed);
     const cues = [0.1, 0.3, 0.7, 1].map((part) => Math.floor(Math.min(events, 4_000) * part));
     const text = lessonOfRun(marked(header, journal, cues));
@@ -135,7 +137,7 @@ describe('a run as a lesson', () => {
     );
   });
 
-  it('has a stop for each bookmark, and says so where there is none', () => {
+  it('fails with an error message if the run has no bookmarks', () => {
     const { header, journal } = runSeed(1);
     expect(lessonOfRun({ ...marked(header, journal, [10]), bookmarks: [] })).toMatchObject({
       ok: false,

@@ -1,5 +1,5 @@
-// A run with bookmarks as a lesson’s text: each bookmark is a stop, its words are what is read there, its question is asked there, and what was done in
-// between leads from one to the next. So a teacher shows a story once, and has a lesson.
+// Exports a run with bookmarks as lesson text. Each bookmark becomes a stop with the bookmark's text and question, and the inputs between
+// bookmarks become the scenario lines between stops.
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import type { Bookmark, BookmarkQuestion } from '../../../core/history/about.ts';
 import type { Micros } from '../../../base/units.ts';
@@ -13,12 +13,12 @@ import { idOf } from './lesson-lines.ts';
 import type { Lesson, LessonStop, Question } from './lesson.ts';
 import { writeLesson } from './write-lesson.ts';
 
-/** Virtual seconds a second: a round trip of the usual network takes two seconds. */
+/** Virtual seconds per real second. At this speed a round trip on the default network takes two seconds. */
 const PACE = 0.01;
-/** Nobody watches one way for longer, in seconds. */
+/** Maximum real playback time between two stops. */
 const LONGEST = 10;
 
-/** Or a sentence: a run without bookmarks has no stops, and not everything that can be done has words in a scenario. */
+/** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
 export function lessonOfRun(run: Run): Result<string> {
   const cues = bookmarksOf(run);
   if (cues.length === 0)
@@ -42,7 +42,7 @@ export function lessonOfRun(run: Run): Result<string> {
   return ok(writeLesson(lesson));
 }
 
-/** Those of the current branch and, below its forks, of those that it came from. */
+/** Returns the bookmarks of the current branch, and those of its ancestors up to each fork point. */
 function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[] {
   const way: Bookmark[] = [];
   let limit = Infinity;
@@ -59,7 +59,7 @@ interface Way {
   readonly micros: Micros;
 }
 
-/** For each cue the lines that lead to it from the one before; the first begin with the cluster. */
+/** For each bookmark, returns the scenario lines that lead to it from the previous one. The first segment includes the cluster line. */
 function waysTo({ header, journal }: Course, cues: readonly Bookmark[]): readonly Way[] {
   const run = new Retelling(header);
   let next = 0;
@@ -75,7 +75,7 @@ function waysTo({ header, journal }: Course, cues: readonly Bookmark[]): readonl
   });
 }
 
-/** A long way plays faster: in steps of 10 ms a second. */
+/** Speeds up long segments, in steps of 10 ms per second. */
 const paceOver = (micros: Micros): Pick<LessonStop, 'pace'> => {
   const pace = Math.ceil(micros / LONGEST / 10_000) / 100;
   return pace > PACE ? { pace } : {};
@@ -95,14 +95,16 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
   };
 }
 
-/** The next stop shows the answer, where there is one. Null: a lesson’s question has one right answer, and this has none or several. */
+/**
+ * The next stop, if any, reveals the answer. Returns null unless there are several answers and exactly one is right, as lessons require.
+ */
 function askedOf({ ask, answers, why }: BookmarkQuestion, last: boolean): Question | null {
   if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
   const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));
   return { ask: inline(ask), answered: last ? 'at-once' : 'as-it-happens', options };
 }
 
-/** To think about, with its answer below. */
+/** Formats a question as prose, followed by its answer. */
 function openQuestion({ ask, answers, why }: BookmarkQuestion): readonly string[] {
   const right = answers.filter((a) => a.right).map((a) => a.text);
   return [ask, [right.join(', '), why].filter((t) => t !== '').join(': ')];

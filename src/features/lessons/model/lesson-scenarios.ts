@@ -1,5 +1,5 @@
-// The scenario blocks of a lesson: what leads to each stop. A block with a `cluster` line begins a run of its own; every other one goes on from the stop
-// before. Acts and one condition are played as the lesson’s own; a block with more in it is kept as it stands.
+// Parses a lesson's scenario blocks. A block with a `cluster` line starts a new run; any other block continues from the previous stop. A
+// block of inputs with at most one final `run until` becomes `acts` and `until`; anything more complex is kept verbatim as `script`.
 import { cleanText } from '../../../core/scenario/clean-text.ts';
 import { takeDirective, type Directive } from '../../../core/scenario/directive.ts';
 import { namedEngine } from '../../../core/scenario/engine-line.ts';
@@ -12,7 +12,7 @@ export type Way = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
 
 const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
-/** What leads to a stop. */
+/** Parses the scenario lines that lead to a stop. */
 export function readWay(lines: readonly SourceLine[], first: boolean): Way {
   const text = lines
     .map((l) => l.text.trimEnd())
@@ -36,7 +36,7 @@ export function readWay(lines: readonly SourceLine[], first: boolean): Way {
   };
 }
 
-// What does not fit is told by the scenario as a whole.
+// Parse errors are reported later, when the complete scenario is parsed.
 function directiveOf(line: string): Directive[] {
   const read = attempt('', () => takeDirective(new Words(line), ANY_NODES));
   return read.ok ? [read.value] : [];
@@ -58,7 +58,7 @@ export function isScenarioCode(lines: readonly string[]): boolean {
 const actsOf = (d: Directive): LessonAct[] =>
   d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAct) : [];
 
-/** For each stop, the lines that lead to it from where its run begins. */
+/** For each stop, returns all scenario lines from the start of its run up to that stop. */
 export const runLines = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
     const first = Math.max(
@@ -83,7 +83,7 @@ export function inPlace(lines: readonly SourceLine[], { title, about, engine }: 
   return text.join('\n');
 }
 
-/** What does not fit in a scenario: one mistake a line, at most `most`. */
+/** Collects a scenario's parse errors: at most one per line and `maxCount` in total. */
 export function scenarioMistakes(text: string, most: number): { readonly line: number; readonly says: string }[] {
   const lines = text.split('\n');
   const found: { readonly line: number; readonly says: string }[] = [];
@@ -92,14 +92,14 @@ export function scenarioMistakes(text: string, most: number): { readonly line: n
     if (read.ok) break;
     const mistake = mistakeOf(read.error);
     found.push(mistake);
-    // Of the whole, or told before: the rest cannot be judged.
+    // Stop at an error that applies to the whole scenario or was already reported.
     if (mistake.line === 1 || lines[mistake.line - 1] === '') break;
     lines[mistake.line - 1] = '';
   }
   return found;
 }
 
-/** `Line 12: found “x”; expected …` as a mistake in that line; without a line, in the first. */
+/** Converts an error such as `Line 12: found …` to a diagnostic. An error without a line number is assigned to line 1. */
 export function mistakeOf(error: string): { readonly line: number; readonly says: string } {
   const [, line, says] = /^Line (\d+): (.*)$/s.exec(error) ?? [];
   const sentence = says ?? error;

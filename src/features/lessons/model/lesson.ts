@@ -1,14 +1,14 @@
-// What a lesson is, once its text (docs/reference/lessons.md) is read. A run in parts: each stop says what is done and what is waited for before it, what to read
-// and look at there, what to predict, and what the student may be asked to bring about. Conditions and scenario lines are texts of the scenario
-// language (src/core/scenario). Within a lesson another run may begin.
+// The parsed form of a lesson (docs/reference/lessons.md). A lesson divides one or more runs into stops. Each stop has the actions and the
+// condition that lead to it, text to read, things to look at, and an optional question and task. Conditions and scenario lines use the
+// scenario language (src/core/scenario).
 import type { ClientId, NodeId, Slot } from '../../../base/units.ts';
 import type { FlightInput, Input } from '../../../core/sim/inputs.ts';
 
-/** An input that a lesson may make by itself: all but those that name a single message under way. */
+/** An input that a lesson can apply: any input that does not target a specific in-flight message. */
 export type LessonAct = Exclude<Input, FlightInput>;
 
 export interface Lesson {
-  /** In addresses: `leader-dies`. */
+  /** The ID used in URLs, such as `leader-dies`. */
   readonly id: string;
   /** Plain text, like the title of a stop. */
   readonly title: string;
@@ -18,40 +18,39 @@ export interface Lesson {
   readonly about: string;
   /** The engine version that runs the lesson's scenarios, if the lesson names one. */
   readonly engine?: number;
-  /** What it teaches: points of Multi-Paxos (`P6`) and the questions of `questions.ts` (`Q3`). */
+  /** Multi-Paxos topics (`P6`) and course questions from `questions.ts` (`Q3`) that the lesson covers. */
   readonly teaches: readonly string[];
-  /** Up to the first stop: a scenario’s text, without its title. */
+  /** The scenario text that leads to the first stop, without a title. */
   readonly scenario: string;
-  /** Virtual seconds per second at which the lesson plays. */
+  /** Playback speed in virtual seconds per real second. */
   readonly pace: number;
   readonly stops: readonly LessonStop[];
-  /** The ids of the lessons that it builds on. */
+  /** IDs of the prerequisite lessons. */
   readonly buildsOn?: readonly string[];
-  /** Questions about it that can be asked without its cluster, at the end of later lessons. */
+  /** Review questions that need no cluster. They are asked at the end of later lessons. */
   readonly recall?: readonly Question[];
-  /** Of its text, as `de`, where that is not English. */
+  /** The language code of the text, such as `de`, if it is not English. */
   readonly language?: string;
 }
 
 export interface LessonStop {
-  /** In addresses and in test names: `chosen-unknown`. */
+  /** The ID used in URLs and test names, such as `chosen-unknown`. */
   readonly id: string;
   readonly title: string;
   /**
-   * From the stop before it to here: what the lesson does at once, then the condition that it plays until (null: nothing runs). Where
-   * a scenario ends, the lesson’s at its first stop or a stop’s own, there is neither.
+   * The transition from the previous stop: apply `acts` immediately, then play until the condition `until` holds (if it is not null). Both
+   * are empty for a stop that starts a run.
    */
   readonly acts: readonly LessonAct[];
   readonly until: string | null;
   /**
-   * A run of its own begins here: this text leads to the stop as the lesson’s does to its first, and later stops go on from it. So one story
-   * is told twice, with a rule turned off (`break=…`: the run stops where a check finds the violation, `until: 'violation I9'`; the act
-   * `go-on` goes on past it), and by the rules.
+   * Starts a new run with this scenario; later stops continue from it. This lets a lesson show the same situation with and without a rule.
+   * With `break=…`, the run stops at the violation (`until: 'violation I9'`), and the `go-on` action continues past it.
    */
   readonly scenario?: string;
-  /** Lines of a scenario that lead here from the stop before, where they are more than acts and one condition. Then there is neither. */
+  /** Scenario lines that lead here from the previous stop, if `acts` and `until` cannot express them. Both are then empty. */
   readonly script?: string;
-  /** The way here plays at this pace, where the lesson’s does not fit: a flight of messages slowly, a long wait fast. */
+  /** Overrides the lesson's playback speed for the transition to this stop. */
   readonly pace?: number;
   /** Markdown blocks. Replies are block Markdown too; questions, options, tasks and labels are inline Markdown (markup.ts). */
   readonly prose: readonly string[];
@@ -60,7 +59,10 @@ export interface LessonStop {
   readonly task: Task | null;
 }
 
-/** Where to look: a panel, and in it what is lit. `roles`: a table in the lesson, of who proposes, votes and learns in a slot. */
+/**
+ * A panel to look at, and the items to highlight in it. `roles` is a table in the lesson that shows who proposes, votes and learns in a
+ * slot.
+ */
 export interface Look {
   readonly panel:
     | 'stage'
@@ -78,18 +80,18 @@ export interface Look {
   readonly nodes?: readonly NodeId[];
   readonly slots?: readonly Slot[];
   readonly clients?: readonly ClientId[];
-  /** A few words beside it: "the row In fact". */
+  /** A short caption, such as "the row In fact". */
   readonly label: string;
 }
 
 export interface Question {
   readonly ask: string;
   /**
-   * `as-it-happens`: the student chooses, the lesson plays on to the next stop, and there the reply is shown above the prose.
-   * `at-once`: the reply is shown when it is chosen.
+   * When the feedback is shown. `as-it-happens`: above the next stop's text, after the lesson has played on. `at-once`: as soon as the
+   * student answers.
    */
   readonly answered: 'as-it-happens' | 'at-once';
-  /** In any order: they are shown shuffled (order.ts). So no text may refer to the place of another. */
+  /** Options are shuffled for display (option-order.ts), so their text must not refer to another option's position. */
   readonly options: readonly Option[];
 }
 
@@ -97,16 +99,16 @@ export interface Option {
   readonly text: string;
   readonly right: boolean;
   /**
-   * Why it is right or wrong: whole sentences. That of the right one begins “Right.”, and is also shown after a wrong answer, without that word. So
-   * a wrong one may have none: ''.
+   * Feedback that explains why the option is right or wrong. The right option's feedback begins with "Right." and is also shown, without
+   * that word, after a wrong answer. A wrong option's feedback may therefore be empty.
    */
   readonly reply: string;
 }
 
-/** Something for the student to bring about by acting. Not needed to go on. */
+/** An optional goal that the student reaches by acting on the cluster. */
 export interface Task {
   readonly ask: string;
-  /** A state (not a moment) of the condition language: done once it holds. */
+  /** A state condition (not an occurrence). The task is complete once it holds. */
   readonly goal: string;
   readonly done: string;
 }

@@ -1,4 +1,4 @@
-// What holds for every lesson: its texts are whole, its stops are reached, and going on by acts and conditions leads where the scenario leads.
+// Checks that every lesson is well formed, that its stops are reachable, and that playing from stop to stop matches its scenario.
 import { describe, expect, it } from 'vitest';
 import { holds, parseCondition, type Condition } from '../../../core/scenario/condition.ts';
 import type { Runner } from '../../../core/scenario/runner.ts';
@@ -13,14 +13,14 @@ const condition = (text: string): Condition => {
   return parsed.value;
 };
 
-/** As the player does: the acts at once, then events until the condition holds. */
+/** Mirrors the player: applies the actions, then executes events until the condition holds. */
 function goOn(runner: Runner, stop: LessonStop): void {
   for (const act of stop.acts) expect(runner.input(act)).toBeNull();
   if (stop.until !== null) expect(runner.runUntil(condition(stop.until), null)).toBeNull();
 }
 
 describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: Lesson) => {
-  it('begins each run where its scenario ends, and has stops of different names', () => {
+  it('starts each run without actions and has unique stop IDs', () => {
     const first = lesson.stops.filter((s, i) => i === 0 || s.scenario !== undefined);
     for (const s of first) expect([s.id, s.acts, s.until]).toEqual([s.id, [], null]);
     expect(lesson.stops[0]!.scenario).toBeUndefined();
@@ -28,7 +28,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     expect(lesson.stops.length).toBeGreaterThanOrEqual(5);
   });
 
-  it('has one right option in each question, a reply to each, and ends with a question answered at once', () => {
+  it('has one right option per question and feedback for each option, and ends with an immediately answered question', () => {
     for (const { question } of lesson.stops) {
       if (question === null) continue;
       expect(question.options.filter((o) => o.right)).toHaveLength(1);
@@ -38,21 +38,21 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     expect(lesson.stops.at(-1)!.question?.answered).toBe('at-once');
   });
 
-  it('has conditions that can be read', () => {
+  it('has conditions that parse', () => {
     for (const { until, task } of lesson.stops) {
       if (until !== null) condition(until);
       if (task !== null) expect(condition(task.goal).kind).not.toBe('moment');
     }
   });
 
-  // Its run at every stop, each executed once.
+  // The run at each stop, memoized.
   const there = (
     (known) =>
     (i: number): AtStop =>
       (known[i] ??= runTo(lesson, i))
   )([] as AtStop[]);
 
-  it('is stopped by a check only where a rule is turned off and the stop waits for it', () => {
+  it('halts at a violation only if a rule is disabled and the stop waits for the violation', () => {
     lesson.stops.forEach((stop, i) => {
       const { runner, world, records } = there(i);
       const stops = runner.violation?.event === records.at(-1)?.number;
@@ -61,7 +61,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     });
   });
 
-  it('reaches each task’s goal by the lesson’s own next acts', () => {
+  it("reaches each task's goal with the next stop's actions", () => {
     lesson.stops.forEach((stop, i) => {
       if (stop.task === null) return;
       const goal = condition(stop.task.goal);
@@ -71,10 +71,10 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     });
   });
 
-  // Last, for it goes on from where these stand: stop i is still as its scenario left it when stop i − 1 comes there.
-  it('goes from stop to stop as its scenario does', () => {
+  // Must run last because it mutates the memoized runs. Stop i is still unmodified when stop i - 1 is advanced and compared with it.
+  it('playing from stop to stop matches the scenario', () => {
     lesson.stops.forEach((stop, i) => {
-      // A script is made as a whole.
+      // A script is executed as a unit.
       if (i === 0 || stop.scenario !== undefined || stop.script !== undefined) return;
       const { runner, world } = there(i - 1);
       goOn(runner, stop);
@@ -82,7 +82,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     });
   });
 
-  it('is written without straight apostrophes, exclamation marks or marks left open', () => {
+  it('has no straight apostrophes, exclamation marks or unclosed Markdown markers', () => {
     const texts = lesson.stops.flatMap((s) => [
       s.title,
       ...s.prose,
@@ -103,12 +103,12 @@ describe('the course', () => {
     expect(QUESTIONS.filter((q) => answersTo(q, LESSONS).length === 0)).toEqual([]);
   });
 
-  it('teaches each topic that asks for a lesson, and each failure story', () => {
+  it('covers every required topic and failure case', () => {
     const asked = [...'P2 P3 P4 P5 P6 P8 P10 P11 P12 P13 P14 P15 D1 D4 D6 S1 S2 S3 S4 S5 S6'.split(' ')];
     expect(asked.filter((t) => !taught.has(t))).toEqual([]);
   });
 
-  it('shows the right option in each place equally often, in each lesson', () => {
+  it('distributes the right option evenly over the positions in each lesson', () => {
     for (const lesson of LESSONS) {
       const places = lesson.stops.flatMap(({ question }, i) =>
         question === null ? [] : [shownOrder(lesson, i).findIndex((option) => question.options[option]!.right)],
@@ -120,7 +120,7 @@ describe('the course', () => {
     }
   });
 
-  it('does so in the questions that are asked after later lessons, too', () => {
+  it('distributes the right option evenly in the recall questions', () => {
     const places = LESSONS.flatMap((lesson) =>
       (lesson.recall ?? []).map(({ options }, i) => recallOrder(lesson, i).findIndex((option) => options[option]!.right)),
     );
@@ -130,7 +130,7 @@ describe('the course', () => {
     }
   });
 
-  it('names what each lesson builds on: lessons before it, and for all but the first at least one', () => {
+  it('lists only earlier lessons as prerequisites, and at least one except in the first lesson', () => {
     LESSONS.forEach((lesson, i) => {
       const before = LESSONS.slice(0, i).map((l) => l.id);
       expect([lesson.id, (lesson.buildsOn ?? []).filter((id) => !before.includes(id))]).toEqual([lesson.id, []]);
@@ -138,7 +138,7 @@ describe('the course', () => {
     });
   });
 
-  it('shows each option once, in an order that stays', () => {
+  it('shows each option once, in a stable order', () => {
     for (const lesson of LESSONS)
       lesson.stops.forEach(({ question }, i) => {
         const order = shownOrder(lesson, i);
@@ -147,13 +147,13 @@ describe('the course', () => {
       });
   });
 
-  it('says how long a lesson takes, by its text', () => {
+  it("estimates a lesson's duration from its text", () => {
     const { stops, ...rest } = LESSONS[0]!;
     expect(minutesOf(LESSONS[0]!)).toBeGreaterThan(stops.length / 2);
     expect(minutesOf({ ...rest, stops: [...stops, ...stops] })).toBeGreaterThan(1.8 * minutesOf(LESSONS[0]!));
   });
 
-  it('names no question that is not asked', () => {
+  it('refers only to existing course questions', () => {
     expect([...taught].filter((t) => t.startsWith('Q') && !QUESTIONS.some((q) => q.id === t))).toEqual([]);
   });
 });

@@ -179,7 +179,7 @@ describe('any input', () => {
     ['deep quotes', '>'.repeat(100_000), /nested too deeply/],
     ['sparse tables', `${'|a'.repeat(250)}\n${'|-'.repeat(250)}\n${'a\n'.repeat(250)}\n`.repeat(100), /table cells/],
     ['a long link used often', `[a]: https://a.org/${'a'.repeat(50_000)}\n\n${'[a]\n\n'.repeat(100)}`, /too long in total/],
-  ])('is refused past a limit: %s', (_, body, says) => {
+  ])('is rejected if it exceeds a limit: %s', (_, body, says) => {
     expect(parseLesson(START + body)).toMatchObject({ lesson: null, mistakes: [{ says: expect.stringMatching(says) }] });
   });
 

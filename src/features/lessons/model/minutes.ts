@@ -1,14 +1,13 @@
-// How long a lesson takes, counted from its text, so that it changes with it.
 import type { Lesson, LessonStop } from './lesson.ts';
 import { plainBlocks } from '../../../core/markdown/markup.ts';
 
-/** Of somebody who reads carefully, and whose first language is another. */
+/** Reading speed of a careful non-native reader. */
 const WORDS_A_MINUTE = 130;
 
-/** To look at the cluster, and to choose an option. */
+/** Time to look at the cluster and choose an option. */
 const MINUTES_A_STOP = 0.5;
 
-/** In whole minutes. Of the replies only that to the right option is counted. */
+/** Estimates a lesson's duration from its text, rounded to minutes. Only the right option's feedback is counted. */
 export const minutesOf = ({ stops }: Lesson): number =>
   Math.round(stops.reduce((words, stop) => words + wordsOf(stop), 0) / WORDS_A_MINUTE + stops.length * MINUTES_A_STOP);
 

@@ -1,9 +1,9 @@
-// In which order the options of a question are shown: shuffled, and for each question always the same, so that the place of an option tells
-// nothing. In a lesson the right one is in each place equally often.
+// Shuffles a question's options deterministically, so that an option's position gives no hint. Within a lesson, the right option appears in
+// each position equally often.
 import { below, makeStream } from '../../../base/prng.ts';
 import type { Lesson, Question } from './lesson.ts';
 
-/** The options of the question at a stop in the order shown, each by its index in `options`. Answers are kept by that index. */
+/** Returns the display order for the question at a stop, as indexes into `options`. Answers are stored by those indexes. */
 export function shownOrder(lesson: Lesson, stop: number): readonly number[] {
   const { id, question } = lesson.stops[stop]!;
   if (question === null) return [];
@@ -11,7 +11,7 @@ export function shownOrder(lesson: Lesson, stop: number): readonly number[] {
   return orderWith(question, `${lesson.id}/${id}`, placeOfRight(lesson.id, asked, question.options.length));
 }
 
-/** The same for one of the questions that are asked after later lessons. */
+/** Returns the display order for one of a lesson's recall questions. */
 export function recallOrder(lesson: Lesson, asked: number): readonly number[] {
   const question = lesson.recall![asked]!;
   return orderWith(question, `${lesson.id}/${asked}`, placeOfRight(`${lesson.id} recall`, asked, question.options.length));
@@ -24,7 +24,7 @@ function orderWith({ options }: Question, name: string, place: number): readonly
   return order;
 }
 
-/** The questions of a lesson go through all places in a random order, and then again in another one. */
+/** Cycles through all positions in random order, and reshuffles for each cycle. */
 const placeOfRight = (lesson: string, asked: number, places: number): number =>
   shuffled(places, `${lesson} ${Math.floor(asked / places)}`)[asked % places]!;
 

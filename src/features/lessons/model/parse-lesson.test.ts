@@ -1,4 +1,3 @@
-// Texts of lessons read and written: what a teacher may write, what each mistake is answered with, and that no text at all makes the reader fail.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
@@ -56,15 +55,15 @@ run until leader
   > That is all of them.
 `;
 
-/** The mistakes of the small lesson with a change, as `line: sentence`. */
+/** Returns the errors of the small lesson after an edit, as `line: message`. */
 const after = (from: string | RegExp, to: string): string[] => {
   const text = SMALL.replace(from, to);
   expect(text).not.toBe(SMALL);
   return parseLesson(text).mistakes.map((m) => `${m.line}: ${m.says}`);
 };
 
-describe('a lesson’s text', () => {
-  it('is read as it looks', () => {
+describe('parseLesson', () => {
+  it('parses a small lesson', () => {
     const { lesson, mistakes, stopLines } = parseLesson(SMALL);
     expect(mistakes).toEqual([]);
     expect(stopLines).toEqual([7, 33]);
@@ -92,19 +91,19 @@ describe('a lesson’s text', () => {
     expect(checkLesson(parseLesson(SMALL))).toEqual([]);
   });
 
-  it('reads the same from Word, Notepad and a mail program', () => {
+  it('gives the same result for text from Word, Notepad or an email client', () => {
     const odd = `\ufeff${SMALL.replaceAll('\n', '\r\n').replaceAll('- [', '– [').replace('cluster 3', 'Cluster\u00a03')}`;
     expect(parseLesson(odd)).toEqual(parseLesson(SMALL));
   });
 
-  it('keeps what is no act and no single wait as it stands', () => {
+  it('keeps a scenario block verbatim if it is more than inputs and one wait', () => {
     const { lesson, mistakes } = parseLesson(SMALL.replace('crash n1\nrun until leader', 'drop Accept n1 -> n2\nrun 5ms'));
     expect(mistakes).toEqual([]);
     expect(lesson!.stops[1]).toMatchObject({ acts: [], until: null, script: 'drop Accept n1 -> n2\nrun 5ms' });
     expect(scenarioAt(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
   });
 
-  it('names the line of each mistake, what was found and what was expected', () => {
+  it('reports each error with its line and the found and expected text', () => {
     expect(after('# One vote is not enough', 'One vote')).toEqual([
       expect.stringMatching(/^1: Found “One vote”; expected the lesson’s title first/),
       ...parseLesson(SMALL.replace('# One vote is not enough', 'One vote'))
@@ -127,12 +126,12 @@ describe('a lesson’s text', () => {
     ]);
   });
 
-  it('is refused at once where it is empty or too long', () => {
+  it('rejects empty and overlong text', () => {
     expect(parseLesson('')).toMatchObject({ lesson: null, mistakes: [{ line: 1 }] });
     expect(parseLesson('x'.repeat(300_000)).mistakes[0]!.says).toMatch(/expected at most 200000/);
   });
 
-  it('says what running it finds', () => {
+  it('reports errors found by running the lesson', () => {
     expect(checkLesson(parseLesson(SMALL.replace('run until leader\n', 'run until leader n1 within 1s\n')))).toEqual([
       { line: 37, says: expect.stringMatching(/^“leader n1” did not come within 1s/) },
     ]);
@@ -143,14 +142,14 @@ describe('a lesson’s text', () => {
 });
 
 describe('every lesson of the course', () => {
-  it.each(LESSONS.map((l) => [l.id, l] as const))('%s has no mistakes, and is written as it is read', (id, lesson) => {
+  it.each(LESSONS.map((l) => [l.id, l] as const))('%s has no errors and round-trips through the writer', (id, lesson) => {
     const read = parseLesson(LESSON_TEXTS[id]!);
     expect([...read.mistakes, ...read.warnings]).toEqual([]);
     expect(parseLesson(writeLesson(lesson)).lesson).toEqual({ ...lesson, engine: ENGINE_VERSION });
   });
 });
 
-describe('any text', () => {
+describe('arbitrary text', () => {
   const lines = SMALL.split('\n');
   const some = fc.oneof(
     fc.constantFrom(...lines),
@@ -158,7 +157,7 @@ describe('any text', () => {
     fc.constantFrom('# ', '## ', '### Predict: ', '- [x]', '- [ ] ', '> ', '```', '- Look at ', '- Goal: ', '<!--'),
   );
 
-  it('is read without failing, each mistake with a line that it has', () => {
+  it('parses without throwing, and every error refers to an existing line', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(lines.length), some), { maxLength: 6 }), fc.boolean(), (changes, removes) => {
         const text = [...lines];

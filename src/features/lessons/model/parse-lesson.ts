@@ -1,5 +1,5 @@
-// A lesson’s text (docs/reference/lessons.md), read: the lesson, and each mistake with its line. A text with mistakes still gives a lesson where that can be shown, so that
-// one sees it while one writes. Nothing is run here; check-lesson.ts does that.
+// Parses lesson text (docs/reference/lessons.md) into a lesson and diagnostics. Where possible, text with errors still yields a lesson, so
+// that the author can preview it while writing. Scenarios are not executed here; see check-lesson.ts.
 import { parseCondition } from '../../../core/scenario/condition-words.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { Diagnostics, MAX_DIAGNOSTICS, type Mistake } from './diagnostics.ts';
@@ -14,25 +14,25 @@ import { lastStops } from './script.ts';
 export type { Mistake };
 
 export interface ReadLesson {
-  /** Null: there is no stop to show. */
+  /** Null if there is no stop to show. */
   readonly lesson: Lesson | null;
-  /** In the order of the text. */
+  /** Errors, sorted by line. */
   readonly mistakes: readonly Mistake[];
   /** Text that may not appear as intended. Warnings do not keep the lesson from running. */
   readonly warnings: readonly Mistake[];
-  /** The line of each stop’s heading. */
+  /** The line number of each stop's heading. */
   readonly stopLines: readonly number[];
   /**
-   * By stop, the scenario that ends there, each of its lines where it stands in the text: a refusal names the line that the writer sees.
+   * For each stop, the scenario that ends there. Its line numbers match the lesson text, so errors point to the line that the author sees.
    */
   readonly scenarios: readonly string[];
 }
 
-/** Longer texts are refused at once. */
+/** Longer texts are rejected without parsing. */
 export const MAX_LESSON = 200_000;
 const MOST_STOPS = 100;
 const MOST_OPTIONS = 9;
-/** Where a lesson does not say how fast it plays: virtual seconds a second. */
+/** Virtual seconds per real second, if the lesson specifies no speed. */
 const USUAL_PACE = 0.01;
 
 export function parseLesson(text: string): ReadLesson {
@@ -43,7 +43,7 @@ export function parseLesson(text: string): ReadLesson {
   return new Reader().read(text);
 }
 
-/** A question under way: its options come line by line. */
+/** A question that is being parsed. Options are added line by line. */
 interface Asked {
   readonly line: number;
   readonly kind: QuestionKind;
@@ -64,13 +64,13 @@ interface Part {
   asked: Asked | null;
 }
 
-/** Reads one text. Used once. */
+/** Parses one text. Single use. */
 class Reader {
   private readonly diagnostics = new Diagnostics();
   private head: Part | null = null;
   private readonly stops: Part[] = [];
   private readonly recalls: Asked[] = [];
-  /** What the next lines belong to. */
+  /** The section that subsequent blocks belong to. */
   private part: Part | null = null;
   private asked: Asked | null = null;
 
@@ -150,7 +150,7 @@ class Reader {
     this.part.asked = asked;
   }
 
-  // Under a question stand its options, and under each option its reply.
+  // A question is followed by its options, and each option by its feedback.
   private takeAnswer(block: LessonBlock, asked: Asked): void {
     const { kind, line, text } = block;
     const last = asked.options.at(-1);

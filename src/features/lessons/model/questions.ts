@@ -1,8 +1,8 @@
-// The twenty questions about Multi-Paxos that the lessons answer. Which lesson answers which, the lessons say themselves (`teaches`).
+// The twenty Multi-Paxos questions that the course answers. Each lesson lists the questions it covers in `teaches`.
 import type { Lesson } from './lesson.ts';
 
 export interface CourseQuestion {
-  /** As in `teaches`: `Q3`. */
+  /** The ID used in `teaches`, such as `Q3`. */
   readonly id: string;
   readonly ask: string;
 }
@@ -32,6 +32,6 @@ const ASKED = [
 
 export const QUESTIONS: readonly CourseQuestion[] = ASKED.map((ask, i) => ({ id: `Q${i + 1}`, ask }));
 
-/** The lessons that answer a question, best first: as they stand in the list. */
+/** Returns the lessons that answer a question, in list order. */
 export const answersTo = (question: CourseQuestion, lessons: readonly Lesson[]): readonly Lesson[] =>
   lessons.filter((l) => l.teaches.includes(question.id));

@@ -1,4 +1,4 @@
-// For the tests of this folder: short ways to read a world, so that a proof is one line.
+// Small world queries that keep the assertions of the lesson tests short.
 import { count, makeCounters, type Counters } from '../../../core/metrics/counters.ts';
 import { figuresOf, type Figures } from '../../../core/metrics/figures.ts';
 import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
@@ -10,7 +10,7 @@ import type { AtStop } from './testing.ts';
 
 export const entry = (w: World, node: number, slot: number): string => printEntry(w.node(node).node.log.chosen(slot)!);
 export const knows = (w: World, node: number, slot: number): boolean => w.node(node).node.log.chosen(slot) !== undefined;
-/** `1.n1 x=4`, or '' where the node has no vote in the slot. */
+/** Formats a node's vote, such as `1.n1 x=4`. Empty if the node has no vote in the slot. */
 export const vote = (w: World, node: number, slot: number): string => {
   const v = w.node(node).node.log.vote(slot);
   return v === undefined ? '' : `${printBallot(v.ballot)} ${printEntry(v.entry)}`;
@@ -21,7 +21,7 @@ export const leads = (w: World, node: number, ballot: string): boolean =>
   w.node(node).status === 'up' && w.node(node).node.role === 'leader' && printBallot(w.node(node).node.ballot) === ballot;
 export const applied = (w: World, ...nodes: number[]): number[] => nodes.map((n) => w.node(n).node.appliedIndex);
 export const up = (w: World, node: number): boolean => w.node(node).status === 'up';
-/** `n2>n1 Accepted 4` … */
+/** Lists the in-flight messages of one type as sender, receiver and slot, such as `n2>n1 4`. */
 export const flying = (w: World, type: MessageType): string[] =>
   w
     .flights()
@@ -36,7 +36,10 @@ export const told = (at: AtStop, pattern: RegExp): boolean => at.told.some((t) =
 export const all = (w: World, is: (node: number) => boolean): boolean => w.nodes.every((n) => is(n.id));
 export const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** What the drawer Numbers shows at the stop: what has been counted, the figures since the last change of a setting, and those before it. */
+/**
+ * The counters that the Numbers drawer shows at the stop. `metricsAt` and `previousMetrics` cover the periods after and before the last
+ * setting change.
+ */
 export const counters = (at: AtStop): Counters => {
   const c = makeCounters();
   for (const r of at.records) count(c, r);
@@ -47,5 +50,5 @@ export const before = (at: AtStop): Figures => {
   const c = counters(at);
   return figuresOf({ answers: c.before }, c.changedAt)!;
 };
-/** Rounded as the page rounds it: to three figures. */
+/** Rounds to three significant digits, as the page does. */
 export const three = (n: number): number => Number(n.toPrecision(3));

@@ -1,8 +1,8 @@
-// The right option of a question, and its reply without the opening “Right.”.
+// Extracts a question's right option and its feedback, without the leading "Right.".
 import { escapeBlockStart } from './escape-markdown.ts';
 import type { Question } from './lesson.ts';
 
-/** One word with a full stop or exclamation mark, possibly in bold or italics. */
+/** Matches one word followed by a period or exclamation mark, optionally in bold or italics. */
 const VERDICT = /^([*_]{0,3})\p{L}+(?:[.!]\1|\1[.!]) */u;
 
 export function rightOf({ options }: Question): { readonly text: string; readonly reason: string } {

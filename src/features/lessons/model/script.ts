@@ -1,9 +1,10 @@
-// A lesson as scenario text: how one comes (back) to a stop, whatever was done meanwhile. Opening this text re-executes the lesson’s own run.
+// Converts a lesson to scenario text. Opening that text replays the lesson's run up to a stop, regardless of what the student did in
+// between.
 import { withEngine } from '../../../core/scenario/engine-line.ts';
 import { printDirective } from '../../../core/scenario/print-directive.ts';
 import type { Lesson, LessonAct } from './lesson.ts';
 
-/** The scenario that ends at the stop: from where the stop’s run begins. */
+/** Returns the scenario from the start of the stop's run up to the stop. */
 export function scenarioAt(lesson: Lesson, stop: number): string {
   const first = firstOfRun(lesson, stop);
   const parts = lesson.stops
@@ -14,16 +15,15 @@ export function scenarioAt(lesson: Lesson, stop: number): string {
   return lesson.engine === undefined ? text : withEngine(text, lesson.engine);
 }
 
-/** The stop at which the run of this one begins: the lesson’s first, or the last that has a scenario of its own. */
+/** Returns the index of the stop that starts this stop's run. */
 export const firstOfRun = (lesson: Lesson, stop: number): number =>
   Math.max(
     0,
     lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined),
   );
 
-/** The last stop of each of the lesson’s runs. */
+/** Returns the index of the last stop of each run in the lesson. */
 export const lastStops = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
-/** The input as a line of a scenario. */
 export const actLine = (input: LessonAct): string => printDirective({ kind: 'input', input });

@@ -1,6 +1,5 @@
-// For the tests of this folder: a lesson’s run taken to each of its stops by the real engine, and its prose cut into sentences, so that what
-// a sentence says of the run can be held against the world. A sentence that names a node, a slot, a ballot, a command or a time and is not held
-// against it fails the test.
+// Helpers that verify a lesson's text against the simulator. A sentence that mentions a node, slot, ballot, command or time is a claim, and
+// a claim without a check fails the test.
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { Runner } from '../../../core/scenario/runner.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
@@ -10,21 +9,21 @@ import type { Lesson, LessonStop } from './lesson.ts';
 import { plainText } from '../../../core/markdown/markup.ts';
 import { scenarioAt } from './script.ts';
 
-/** The run as it stands at a stop. */
+/** The state of a lesson's run at a stop. */
 export interface AtStop {
-  /** Typed for Multi-Paxos, as nearly all lessons are; `runner.world` is the same for any protocol. */
+  /** Typed for Multi-Paxos, which most lessons use. `runner.world` is the same object, typed for any protocol. */
   readonly world: World;
-  /** What executed it, the checks’ findings with it. */
+  /** The runner, which also holds the results of the invariant checks. */
   readonly runner: Runner;
   readonly records: readonly EventRecord[];
-  /** What the event list says of each event. */
+  /** The event list's description of each event. */
   readonly told: readonly string[];
 }
 
-/** What a sentence says, held against the run; `reasoning` where it says what would be, or why, or asks. */
+/** Verifies a claim against the run. `reasoning` marks a hypothetical, an explanation or a question, which cannot be checked. */
 export type Proof = ((at: AtStop) => boolean) | 'reasoning';
 
-/** Opens the lesson’s scenario up to the stop, as the page does, and executes what comes out. */
+/** Opens the lesson's scenario up to the stop, as the page does, and replays the resulting run. */
 export function runTo(lesson: Lesson, stop: number): AtStop {
   const opened = openScenario(scenarioAt(lesson, stop));
   if (!opened.ok) throw new Error(opened.error);
@@ -46,10 +45,10 @@ export function runTo(lesson: Lesson, stop: number): AtStop {
   return { world: runner.world as World, runner, records, told };
 }
 
-/** `125 a second`, `54 records`. */
+/** Matches quantities such as `125 a second` or `54 records`. */
 const COUNTED = /\d (a second|answers|commands|messages|records|slots|syncs|votes)\b/;
 
-/** The sentences of a stop’s prose and question that could be false of the run. */
+/** Returns the sentences in a stop's prose and question that make checkable claims about the run. */
 export function claimsOf(stop: LessonStop): string[] {
   const texts = [...stop.prose, ...(stop.question === null ? [] : [stop.question.ask])].map(plainText);
   return texts
@@ -57,7 +56,7 @@ export function claimsOf(stop: LessonStop): string[] {
     .filter((s) => /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/.test(s) || COUNTED.test(s));
 }
 
-/** What is wrong with the proofs of a stop: claims without one, proofs of nothing, claims that are not so. Empty: all is well. */
+/** Lists a stop's problems: claims without a check, checks without a claim, and false claims. */
 export function unproved(stop: LessonStop, at: AtStop, proofs: Readonly<Record<string, Proof>>): string[] {
   const claims = claimsOf(stop);
   const missing = claims.filter((c) => !Object.hasOwn(proofs, c)).map((c) => `no proof: ${c}`);

@@ -1,9 +1,10 @@
 /// <reference types="vite/types/importMeta.d.ts" />
-// The lessons’ texts, by id. The page’s build and the unit tests have them put in here; commands and journeys, which run as they stand, read the folder.
+// The course's lesson texts, by ID. Vite bundles them for the page and the unit tests; the CLI and the end-to-end tests run unbundled and
+// read them from disk.
 
 type Texts = Readonly<Record<string, string>>;
 
-/** The little of Node that is needed here, in a folder that knows no platform. */
+/** Declares only the Node.js APIs used here, because this folder is platform-independent. */
 declare const process: {
   getBuiltinModule(name: 'node:fs'): { readdirSync(folder: string): string[]; readFileSync(file: string, encoding: 'utf8'): string };
   getBuiltinModule(name: 'node:url'): { fileURLToPath(address: string): string };

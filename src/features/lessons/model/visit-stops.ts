@@ -1,4 +1,3 @@
-// A lesson's run executed once, and looked at wherever one of its stops is reached.
 import { assert } from '../../../base/assert.ts';
 import { parseScenario, type Scenario } from '../../../core/scenario/parse-scenario.ts';
 import { headerOf, runBlock } from '../../../core/scenario/run-scenario.ts';
@@ -6,7 +5,7 @@ import { Script } from '../../../core/scenario/script.ts';
 import type { Lesson } from './lesson.ts';
 import { scenarioAt } from './script.ts';
 
-/** The run as it stands at each stop from `first`, where it begins, to `last`. */
+/** Executes a lesson's run once, yielding at each stop from `first` (the start of the run) to `last`. */
 export function* visitStops(lesson: Lesson, first: number, last: number): Generator<Script> {
   const scenario = read(lesson, last);
   const { blocks } = scenario;

@@ -1,4 +1,4 @@
-// A lesson as its text: the other way round of parse-lesson.ts.
+// Serializes a lesson to Markdown. Inverse of `parseLesson`.
 import { nameOf } from '../../../base/units.ts';
 import { printMicros } from '../../../core/scenario/words.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
@@ -7,7 +7,7 @@ import type { Lesson, LessonStop, Look, Question } from './lesson.ts';
 import { idOf } from './lesson-lines.ts';
 import { actLine } from './script.ts';
 
-/** Characters of a line, where words allow it. */
+/** Target line width in characters. Words are never split. */
 const WIDTH = 120;
 
 export function writeLesson(lesson: Lesson): string {

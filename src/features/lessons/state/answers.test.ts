@@ -1,4 +1,3 @@
-// Answers in lessons: a file says what it says, and a class is summed up with the wrong ones first.
 import { expect, test } from 'vitest';
 import { isAnswers } from '../../homework/submissions/hand-in-content.ts';
 import { readAnswers, tallyOf, writeAnswers, type Answers } from './answers.ts';
@@ -18,7 +17,7 @@ const answered = (author: string, first: number, second: number): Answers => {
   return read.value;
 };
 
-test('questions that most got wrong come first, and so do wrong options', () => {
+test('sorts the most often missed questions first, and wrong options before right ones', () => {
   const tallies = tallyOf([answered('Ada', 0, 1), answered('Ben', 0, 2), answered('Cem', 1, 2)]);
   expect(tallies.map((t) => [t.question, t.students])).toEqual([
     ['May it lead?', 3],
@@ -31,13 +30,13 @@ test('questions that most got wrong come first, and so do wrong options', () => 
   ]);
 });
 
-test('what is no such file, or was spoilt, is refused', () => {
+test('rejects a file that is damaged or not an answers file', () => {
   const whole = writeAnswers({ author: 'Ada', lesson: 'Who counts', answers: [{ question: 'May it vote?', options, chosen: 0 }] });
   for (const spoilt of [whole.slice(0, -5), whole.replace('"chosen": 0', '"chosen": 7'), '{}', ''])
     expect(readAnswers(spoilt, 'ada.json')).toMatchObject({ ok: false, error: expect.stringMatching(/^ada\.json is no file/) });
 });
 
-test('as another program saved it again, it says the same', () => {
+test('reads a file that another program reformatted', () => {
   const whole = writeAnswers({ author: 'Ada', lesson: 'Who counts', answers: [{ question: 'May it vote?', options, chosen: 0 }] });
   const { format, ...rest } = JSON.parse(whole) as Answers;
   const again = JSON.stringify({ ...rest, author: ' Ada\u00a0Lovelace\n', format });

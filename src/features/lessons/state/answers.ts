@@ -1,10 +1,10 @@
-// What a student answered in a lesson, as a file: written by the page at the lesson’s end, read among the hand-ins. The questions stand in it, so that it
-// can be read without the lesson.
+// File format for a student's lesson answers, saved at the end of a lesson and read during grading. It includes the questions, so it can be
+// read without the lesson.
 import * as v from 'valibot';
 import { refuse, ok, type Result } from '../../../base/result.ts';
 
 const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
-/** A name, whatever space or invisible character came with it. */
+/** A name, with whitespace and control characters normalized. */
 const name = v.pipe(
   text(200),
   v.transform((t) => t.replace(/[\p{Cc}\s]+/gu, ' ').trim()),
@@ -46,11 +46,11 @@ export interface Tally {
   readonly lesson: string;
   readonly question: string;
   readonly students: number;
-  /** Wrong ones first, each group by how many chose it. */
+  /** Wrong options first, then by the number of students who chose each. */
   readonly options: readonly { readonly text: string; readonly right: boolean; readonly chosenBy: readonly string[] }[];
 }
 
-/** How a class answered, question by question: those that most got wrong first. */
+/** Tallies a class's answers per question, with the most often missed questions first. */
 export function tallyOf(all: readonly Answers[]): readonly Tally[] {
   const questions = new Map<string, { lesson: string; question: string; options: Map<string, { right: boolean; chosenBy: string[] }> }>();
   for (const { author, lesson, answers } of all)

@@ -18,7 +18,7 @@ const SCHEMAS = {
   }),
   /** By lesson: the furthest stop reached, and the option chosen at each stop. */
   progress: v.object({ stop: Count, answers: v.record(v.string(), Count), done: v.boolean() }),
-  /** By lesson: the stored run in which it was left. */
+  /** By lesson: the stored run in which the user left the lesson. */
   position: v.object({ run: v.string(), at: LessonAt }),
   /** By question (`phantom/0`): the latest result and its sequence number. */
   recall: v.object({ right: v.boolean(), at: Count }),
@@ -32,7 +32,7 @@ export type LessonProgress = Item<'progress'>;
 export type Recalled = Record<string, Item<'recall'>>;
 export type Items = ReadonlyMap<string, unknown>;
 
-/** The field of the choices store that shows each kind. */
+/** The UI state field that holds each kind of item. */
 export const CHOICE_FIELDS = [
   ['progress', 'lessons'],
   ['position', 'lessonRuns'],

@@ -1,4 +1,4 @@
-// A second copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
+// A backup copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
 import * as v from 'valibot';
 import { localKeys, localLength, readLocal, writeLocal } from '../../../ui/state/local-storage.ts';
 

@@ -65,7 +65,7 @@ describe('concurrent changes', () => {
 });
 
 describe('migration from localStorage', () => {
-  it('takes every valid item, whatever its size and its neighbours', async () => {
+  it('imports every valid item, regardless of its size or invalid neighbors', async () => {
     const lessons = Array.from({ length: 60 }, (_, i) => ({ id: `own-${i}`, ...lesson('x'.repeat(i === 0 ? 1_100_000 : i)) }));
     storeLegacy('synod.lessons', { lessons: [null, { id: 'own-99' }, ...lessons], writing: '' });
     const progress = { stop: 2, answers: { 0: 1 }, done: false };

@@ -12,7 +12,7 @@ import { dismissNotice, showNotice } from '../../../ui/state/run-state.ts';
 
 export const content = new ContentStore({ changed: showItems, synced: reportSync }, alone === null);
 
-/** Set while stored items are copied into the choices, so that the copy is not saved as an edit. */
+/** Set while stored items are copied into the UI state, so that the copy is not saved as an edit. */
 let showing = false;
 let failureReported = false;
 

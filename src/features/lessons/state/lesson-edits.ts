@@ -1,4 +1,3 @@
-// Adds, edits, replaces and deletes the user's own lessons.
 import { leaveLesson, useChoices } from '../../../ui/state/choices.ts';
 import type { Item } from './content-items.ts';
 import { randomId } from './content-store.ts';
@@ -48,7 +47,7 @@ export function replaceOwnLesson({ id, ...before }: OwnLesson, text: string, sou
   return id;
 }
 
-/** The name of a text that has no readable title. Such texts are unrelated to each other. */
+/** Name given to a lesson without a readable title. Lessons with this name are never treated as versions of each other. */
 export const UNTITLED = 'without-a-title';
 
 export type LessonImport = { readonly action: 'add' } | { readonly action: 'open' | 'replace' | 'ask'; readonly stored: OwnLesson };

@@ -1,4 +1,4 @@
-// Finds one engine for all stops of a user's lesson. A fallback for each stop could change the engine in the middle of a run.
+// Selects a single engine version for all stops of a user's lesson. Falling back per stop could change the engine in the middle of a run.
 import type { Lesson } from '../model/lesson.ts';
 import { lastStops } from '../model/script.ts';
 import { namedEngine } from '../../../core/scenario/engine-line.ts';
@@ -14,10 +14,10 @@ type Choice = Pick<Replies['choose-engine'], 'engine' | 'notice'>;
 
 const CURRENT: Choice = { engine: ENGINE_VERSION, notice: null };
 
-/** Each edit makes a new Lesson object, so an entry is never stale. */
+/** Cached engine choices. Each edit creates a new `Lesson` object, so an entry is never stale. */
 const choices = new WeakMap<Lesson, Choice>();
 
-/** A lesson that finishes on no engine gets the current one, so that its stops before the mistake still open. */
+/** Falls back to the current engine if the lesson completes on no engine, so that the stops before the error still open. */
 export async function engineOfLesson(id: string): Promise<Choice> {
   const lesson = readOwn(id)?.lesson ?? null;
   if (lesson === null) return CURRENT;
@@ -29,7 +29,7 @@ export async function engineOfLesson(id: string): Promise<Choice> {
   return choice;
 }
 
-/** Opens the lesson's run at a stop. `ask`: whether to ask before the open run is replaced. */
+/** Opens the lesson's run at a stop. With `confirm`, asks the user before replacing the open run. */
 export async function openLessonRun(lesson: Lesson, stop: number, ask = true): Promise<Opened> {
   const scenario = scenarioOf(lesson, stop);
   const { engine: version, notice } = await engineOfLesson(lesson.id);
@@ -39,7 +39,7 @@ export async function openLessonRun(lesson: Lesson, stop: number, ask = true): P
   return opened;
 }
 
-/** The number of events before each stop, if the lesson runs on an earlier engine, which only the worker can load. */
+/** Returns the event count at each stop if the lesson runs on a legacy engine, which only the worker can load. */
 export async function eventsOnEarlierEngine(lesson: Lesson): Promise<readonly number[] | undefined> {
   const { engine: version } = await engineOfLesson(lesson.id);
   if (version === ENGINE_VERSION) return undefined;
@@ -47,6 +47,6 @@ export async function eventsOnEarlierEngine(lesson: Lesson): Promise<readonly nu
   return (await engine.request('choose-engine', { scenarios })).events;
 }
 
-/** The line goes last, so that errors keep the line numbers of the lesson's file. */
+/** Appends an `engine` line unless one exists. Appending keeps the line numbers in errors matching the lesson file. */
 const onEngine = (scenario: string, version: number): string =>
   namedEngine(scenario) === null ? `${scenario}\n\nengine ${version}\n` : scenario;

@@ -1,5 +1,4 @@
-// The lessons that the user has written or imported, and the lesson that is waiting to be imported. content.ts fills the list, and
-// lesson-edits.ts changes it.
+// Lessons that the user has written or imported, and any pending import. content.ts loads the list, and lesson-edits.ts modifies it.
 import { create } from 'zustand';
 import type { Item } from './content-items.ts';
 
@@ -17,12 +16,12 @@ export const isOwn = (id: string): boolean => id.startsWith('own-');
 
 export const ownLesson = (id: string): OwnLesson | undefined => useOwnLessons.getState().lessons.find((l) => l.id === id);
 
-/** A text with the name of its file, or the name of one of Synod’s own lessons. */
+/** A lesson to import: either a text with its file name, or the ID of a built-in lesson. */
 export type BroughtLesson =
   | { readonly kind: 'text'; readonly name: string; readonly text: string; readonly linked?: true }
   | { readonly kind: 'course'; readonly id: string };
 
-/** What has come and is not taken yet. */
+/** Holds a lesson import that has not been processed yet. */
 export const useBrought = create<{ readonly lesson: BroughtLesson | null }>()(() => ({ lesson: null }));
 
 export const bringLesson = (lesson: BroughtLesson): void => useBrought.setState({ lesson });

@@ -1,4 +1,4 @@
-// A person’s own lessons as the player takes them: read from their texts, once for each text.
+// Parses the user's lessons for the lesson player, caching the result until the text changes.
 import type { Lesson } from '../model/lesson.ts';
 import { parseLesson, type ReadLesson } from '../model/parse-lesson.ts';
 import { scenarioAt } from '../model/script.ts';
@@ -10,7 +10,7 @@ interface ReadOwn extends ReadLesson {
 
 const known = new Map<string, ReadOwn>();
 
-/** The lesson as it is written now; where there is none in the text, as it was last. Null: no such lesson is kept here. */
+/** Returns the parsed lesson, keeping the last valid version if the current text does not parse. Returns null if the ID is unknown. */
 export function readOwn(id: string): ReadOwn | null {
   const own = ownLesson(id);
   if (own === undefined) return null;
@@ -23,7 +23,7 @@ export function readOwn(id: string): ReadOwn | null {
   return now;
 }
 
-/** The scenario that ends at the stop. Of a person’s own lesson each line is where they wrote it, and a refusal names that line. */
+/** Returns the scenario up to the stop. For a user's lesson, line numbers match the lesson text so that errors point to the right line. */
 export function scenarioOf(lesson: Lesson, stop: number): string {
   const own = readOwn(lesson.id);
   return own?.scenarios[stop] ?? scenarioAt(lesson, stop);

@@ -1,5 +1,4 @@
-// A prediction: the question with its options, and, once one was chosen and the run has shown it, the reply with its reason. After a wrong answer
-// the right one is told as well, with its own reason.
+// A lesson's multiple-choice prediction and its feedback. After a wrong answer, the feedback also gives the right answer and its reason.
 import { useLayoutEffect } from 'react';
 import { Check, X } from 'lucide-react';
 import type { Option, Question } from '../model/lesson.ts';
@@ -10,11 +9,11 @@ import { Status } from '../../../ui/kit/Status.tsx';
 
 interface AskProps {
   readonly question: Question;
-  /** The options by their index, in the order in which they are shown. */
+  /** Option indexes in display order. */
   readonly order: readonly number[];
-  /** The option chosen, or null. */
+  /** The selected option, or null. */
   readonly chosen: Option | null;
-  /** The run has shown it. */
+  /** True once the correct answer may be shown. */
   readonly shown: boolean;
   readonly disabled: boolean;
   readonly onChoose: (option: number) => void;
@@ -63,12 +62,12 @@ export function Ask({ question, order, chosen, shown, disabled, onChoose }: AskP
   );
 }
 
-/** What keeps the digits for itself. */
+/** Elements that handle digit keys themselves. */
 const TAKES_DIGITS = 'input, textarea, select, [contenteditable], [role=dialog], [role=alertdialog], [role=menu], [role=listbox]';
 
-/** 1 to 9 choose an option, in the order shown, from the moment at which the question is there, wherever the focus is; otherwise they select a node. */
+/** While a question is open, keys 1 to 9 choose an option instead of selecting a node, regardless of focus. */
 function useNumberKeys(choose: ((place: number) => unknown) | null): void {
-  // Before the question is painted: whoever sees it can answer.
+  // Use a layout effect so that the keys work as soon as the question is visible.
   useLayoutEffect(() => {
     if (choose === null) return undefined;
     const onKey = (event: KeyboardEvent): void => {
@@ -79,7 +78,7 @@ function useNumberKeys(choose: ((place: number) => unknown) | null): void {
       if (dialog !== null || choose(Number(event.key) - 1) === false) return;
       event.preventDefault();
     };
-    // Before the page’s own keys.
+    // Capture, to run before the global shortcuts.
     window.addEventListener('keydown', onKey, true);
     return () => window.removeEventListener('keydown', onKey, true);
   }, [choose]);
@@ -90,7 +89,7 @@ function verdictOf(option: Option, chosen: Option | null): 'right' | 'wrong' | '
   return option === chosen ? 'wrong' : 'other';
 }
 
-/** What was predicted, and what came of it. Spoken when it appears. */
+/** Feedback on a prediction, announced to screen readers when it appears. */
 export function Reply({ question, option, said }: { readonly question: Question; readonly option: Option; readonly said: boolean }) {
   const right = rightOf(question);
   return (

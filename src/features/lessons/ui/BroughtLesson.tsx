@@ -33,7 +33,7 @@ export function BroughtLesson(): ReactNode {
     const ask: Ask = (source, title) =>
       new Promise<Choice>((answer) => setQuestion({ source, title, answer })).finally(() => setQuestion(null));
     const done = (): void => useBrought.setState((now) => (now.lesson === lesson ? { lesson: null } : now));
-    // `take` renders synchronously, which React does not allow inside an effect.
+    // `importLesson` renders synchronously, which React does not allow inside an effect.
     const timer = setTimeout(() => void take(lesson, ask).finally(done));
     return () => clearTimeout(timer);
   }, [lesson, loaded]);
@@ -60,7 +60,7 @@ export function BroughtLesson(): ReactNode {
   );
 }
 
-/** Returns the ID of the lesson that has the text, or null if the user cancelled. */
+/** Stores the lesson and returns its ID, or null if the user canceled. */
 async function store(source: string, name: string, text: string, ask: Ask): Promise<string | null> {
   const plan = planLessonImport(name, text);
   if (plan.action === 'add') return addOwnLesson({ name, text, imported: true });

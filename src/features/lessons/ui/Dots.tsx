@@ -1,4 +1,4 @@
-// The stops of a lesson in a row: those that were reached can be gone to.
+// Progress dots for a lesson's stops. Stops that were reached are clickable.
 import type { Lesson } from '../model/lesson.ts';
 import { useChoices } from '../../../ui/state/choices.ts';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';

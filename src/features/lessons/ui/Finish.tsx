@@ -1,4 +1,4 @@
-// The end of a lesson: what was predicted, a question or two about earlier lessons, and what one might do now.
+// End-of-lesson screen: the prediction score, review questions from earlier lessons, and next steps.
 import { useEffect, useRef, useState } from 'react';
 import { ArrowRight, Award } from 'lucide-react';
 import { LESSONS } from '../model/index.ts';

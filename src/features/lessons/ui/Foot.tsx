@@ -1,4 +1,4 @@
-// The foot of the lesson: what can be done now, in words, and the way on. It is always in sight.
+// Always-visible lesson footer with a status hint and navigation buttons.
 import { useEffect, useRef, useState } from 'react';
 import { ArrowDown, ArrowLeft, ArrowRight, CornerUpLeft, FastForward } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
@@ -25,7 +25,7 @@ export function Foot({ lesson }: { readonly lesson: Lesson }) {
   const away = useLasting(phase === 'there' && event !== null && (place === null || place.event !== event || acted));
   const onward = useFocusOnceAnswered(stop, asking);
   const skip = useRef<HTMLButtonElement>(null);
-  // What was pressed for the way on is gone or disabled by now.
+  // The button that started playback is removed or disabled, so move focus to "Skip ahead".
   useEffect(() => {
     if (phase === 'running') focusIfFree(skip.current);
   }, [phase]);
@@ -69,7 +69,7 @@ export function Foot({ lesson }: { readonly lesson: Lesson }) {
   );
 }
 
-/** The frame and the lesson’s place change one after the other. A short mismatch is not shown. */
+/** Delays a change to true. The frame and the lesson position update separately, so brief mismatches are ignored. */
 function useLasting(now: boolean): boolean {
   const [lasts, setLasts] = useState(false);
   useEffect(() => {
@@ -79,7 +79,7 @@ function useLasting(now: boolean): boolean {
   return now && lasts;
 }
 
-/** The way on takes the focus that the chosen option had. */
+/** Moves focus to the continue button once the question is answered. */
 function useFocusOnceAnswered(stop: number, asking: boolean) {
   const onward = useRef<HTMLButtonElement>(null);
   const before = useRef({ stop, asking });

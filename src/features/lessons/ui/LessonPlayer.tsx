@@ -1,5 +1,4 @@
-// The lesson beside its running cluster: where one is, what to read and to look at, what to predict, and the way on. The cluster stays the
-// person's own: anything may be done at a stop, and "Back to the stop" undoes it.
+// Lesson panel next to the running cluster. The user may act on the cluster at any stop, and "Back to the stop" undoes those actions.
 import { useEffect, useRef } from 'react';
 import { GraduationCap, X } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
@@ -25,7 +24,7 @@ import './lesson.css';
 
 export function LessonPlayer() {
   const id = useChoices((c) => c.lesson);
-  // One’s own may be written while it is shown.
+  // Subscribe to the text, because a user's lesson can be edited while it is shown.
   useOwnLessons((own) => own.lessons.find((l) => l.id === id)?.text);
   const loaded = useOwnLessons((own) => own.loaded);
   if (!loaded) return null;
@@ -33,7 +32,7 @@ export function LessonPlayer() {
   return lesson === null ? <Gone /> : <Player lesson={lesson} />;
 }
 
-/** A lesson that this version does not have, or no longer has; or a text that holds none yet. */
+/** Shown if the lesson ID is unknown, or its text does not parse. */
 function Gone() {
   return (
     <section className="kit-panel lesson" aria-label="Lesson">
@@ -48,7 +47,7 @@ function Gone() {
 }
 
 function Player({ lesson }: { readonly lesson: Lesson }) {
-  // One that is being written may have lost its last stop.
+  // Editing may have removed the current stop.
   const stop = useLesson((l) => Math.min(l.stop, lesson.stops.length - 1));
   const phase = useLesson((l) => l.phase);
   return (
@@ -71,7 +70,7 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
           onClick={leaveLesson}
         />
       </header>
-      {/* By stop: what is read begins at its top. */}
+      {/* Keyed by stop, to reset the scroll position. */}
       <div key={stop} className="lesson-body" tabIndex={-1}>
         {phase === 'opening' ? <p className="lesson-note">The run of the lesson is being made.</p> : <Stop lesson={lesson} stop={stop} />}
       </div>
@@ -112,7 +111,7 @@ function Stop({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number
   );
 }
 
-/** The question of the stop, and the reply where it is given at once. */
+/** The stop's question, with feedback if it is answered immediately. */
 function Predict({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const progress = useChoices((c) => c.lessons[lesson.id]) ?? NOTHING_YET;
   const moving = useLesson((l) => l.phase !== 'there');
@@ -134,7 +133,7 @@ function Predict({ lesson, stop }: { readonly lesson: Lesson; readonly stop: num
   );
 }
 
-/** The heading takes the focus when one arrives by the lesson's own way: it is read out. */
+/** Focuses the heading at each new stop so that screen readers announce it. */
 function useFocusOnArrival(stop: number) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => focusIfFree(heading.current), [stop]);

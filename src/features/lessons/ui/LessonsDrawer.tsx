@@ -1,5 +1,4 @@
-// The lessons, each with what one knows after it, how long it takes and how far one is; and the questions of the course, each with the lessons
-// that answer it. Those that answer none come last.
+// Lists the lessons with their duration and progress, grouped by topic or by course question.
 import { useState } from 'react';
 import { CircleCheck, Cpu, FolderOpen, PencilLine, Play, Printer, RotateCcw, Trash2 } from 'lucide-react';
 import { joinWords, plural } from '../../../base/words.ts';
@@ -72,7 +71,7 @@ export function LessonsDrawer() {
   );
 }
 
-/** What was missed at the end of a lesson can be answered again here, at any time. */
+/** Offers to retry missed review questions. */
 function Missed() {
   const recalled = useChoices((c) => c.recalled);
   const [cards, setCards] = useState<readonly Card[]>([]);
@@ -102,7 +101,7 @@ function Topics() {
   ));
 }
 
-/** Those that the person has opened or written. */
+/** Lessons that the user has written or imported. */
 function OwnLessons() {
   const own = useOwnLessons((o) => o.lessons);
   return (
@@ -127,7 +126,7 @@ function OwnLessons() {
   );
 }
 
-/** A text in which no lesson can be seen yet. */
+/** Card for a lesson whose text does not parse. */
 function Unreadable({ id }: { readonly id: string }) {
   return (
     <li className="lesson-card">
@@ -154,7 +153,7 @@ const COPY_LABELS = {
   file: 'Second version, from a file or link',
 } as const;
 
-/** Tells two versions of one lesson apart. */
+/** Label that distinguishes two versions of a lesson. */
 function CopyLabel({ id }: { readonly id: string }) {
   const copy = useOwnLessons((own) => own.lessons.find((lesson) => lesson.id === id)?.copy);
   return copy === undefined ? null : <p className="lesson-facts">{COPY_LABELS[copy]}</p>;
@@ -197,14 +196,14 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
   );
 }
 
-/** What to take before, as far as it is not done. */
+/** Lists the prerequisite lessons that are not finished yet. */
 function BuildsOn({ lesson: { buildsOn = [] } }: { readonly lesson: Lesson }) {
   const kept = useChoices((c) => c.lessons);
   const before = LESSONS.filter((l) => buildsOn.includes(l.id) && kept[l.id]?.done !== true);
   return before.length === 0 ? null : <p className="lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>;
 }
 
-/** Begins a lesson, goes on with it, or takes it again. */
+/** Starts, resumes or restarts a lesson. */
 function BeginButton({ lesson }: { readonly lesson: Lesson }) {
   const progress = useChoices((c) => c.lessons[lesson.id]);
   const left = useChoices((c) => c.lessonRuns[lesson.id] !== undefined);

@@ -1,14 +1,14 @@
-// A text field with numbered lines, in which lines can be marked. The numbers stand behind the field, in a copy of its text that breaks where it breaks.
+// Textarea with line numbers and error highlighting. The numbers are drawn in a copy of the text behind the field, which wraps identically.
 import { memo, useEffect, type KeyboardEvent, type RefObject } from 'react';
 
 interface LinedTextProps {
   readonly label: string;
   readonly text: string;
-  /** Lines with a mistake, from 1. */
+  /** One-based numbers of the lines with errors. */
   readonly bad: readonly number[];
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly onChange: (text: string) => void;
-  /** The line of the cursor. */
+  /** Called with the cursor's line number. */
   readonly onLine: (line: number) => void;
 }
 
@@ -49,7 +49,7 @@ export function LinedText({ label, text, bad, field, onChange, onLine }: LinedTe
 
 const cursorLine = ({ value, selectionStart }: HTMLTextAreaElement): number => value.slice(0, selectionStart).split('\n').length;
 
-/** Escape leaves the field: with Tab one goes on from there. */
+/** Escape blurs the field, so that keyboard navigation can continue from there. */
 function leave(event: KeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== 'Escape') return;
   event.stopPropagation();

@@ -1,6 +1,5 @@
-// What a lesson points out, as a style of its own: panels draw themselves anew all the time, and a rule finds their parts each time. It
-// relies on what they carry anyway: `data-part` on a panel; `data-card`, `data-client`, `data-slot` on a node, a client and a slot in it; the
-// name of a drawer, on it and on its button in the rail.
+// Highlights a lesson's targets with a generated style sheet, which survives panel re-renders. Selectors use existing attributes:
+// `data-part`, `data-card`, `data-client`, `data-slot` and a drawer's `aria-label`.
 import { useChoices, type Lit } from '../../../ui/state/choices.ts';
 
 export function LitStyle() {
@@ -19,12 +18,12 @@ export function styleOf({ panel, nodes, slots, clients }: Lit): string {
         ? `.log-label[data-node='${n}'] { ${cap} --node: var(--accent-ink); }`
         : `[data-card='${n}']:not(:focus-visible) .stage-node-halo { ${ring} stroke-width: 5; stroke-opacity: 0.5; opacity: 1; }`,
     ),
-    // In the log, the slot's number above its column.
+    // In the log, highlight the slot number above its column.
     ...slots.map((s) => `[data-row='0'][data-slot='${s}'] { ${cap} }`),
     ...clients.map((c) => `[data-client='${c}']:not(:focus-visible) rect { ${ring} stroke-width: 3; }`),
   ];
   if (rules.length > 0) return rules.map((r) => `${part} ${r}`).join('\n');
-  // Within the panel and above what it holds: outside, the edge of its column would cut it off.
+  // Draw the outline inside the panel and above its content, because the column's edge would clip an outer one.
   const radius = panel === 'checks' ? 'pill' : '3';
   const frame = `content: ''; position: absolute; inset: 0; z-index: 1; border: 2px solid var(--ink); border-radius: var(--radius-${radius});`;
   return `${part} { position: relative; }\n${part}::after { ${frame} pointer-events: none; }`;

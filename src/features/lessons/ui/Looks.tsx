@@ -1,4 +1,4 @@
-// Where to look at a stop: a few words each. Pointed at, focused or pressed, one is lit in the page; the first is lit when one arrives.
+// A stop's "look at" buttons. Hovering, focusing or clicking one highlights its target. The first is highlighted on arrival.
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { Look } from '../model/lesson.ts';
@@ -7,7 +7,7 @@ import { openSideBySide } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from './player.ts';
 import { Spans } from './Prose.tsx';
 
-/** Where a lesson's panels stand in the page. */
+/** Maps a lesson's panel names to `data-part` values. */
 const PARTS: Readonly<Record<Look['panel'], string>> = {
   stage: 'stage',
   clients: 'stage',
@@ -29,7 +29,7 @@ export function Looks({ looks }: { readonly looks: readonly Look[] }) {
     light(looks[0] ?? null);
     return () => light(null);
   }, [looks]);
-  // A phone shows one thing above the text: what the text speaks of first, and the cluster while it moves.
+  // Phones show one panel above the text: the first target, or the cluster during playback.
   useEffect(() => {
     const panel = looks[0]?.panel;
     showOnPhone(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');
@@ -65,7 +65,7 @@ function light(look: Look | null): void {
   });
 }
 
-/** Opens the panel, the drawer or the dialog; on a phone, brings it forward above the text. */
+/** Opens the target's panel, drawer or dialog. On phones, shows it above the text. */
 function bringForward(look: Look): void {
   light(look);
   if (look.panel === 'raft') openDialog('raft');

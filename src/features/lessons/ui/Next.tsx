@@ -1,18 +1,18 @@
-// What is to be done next at a stop: the prediction, its reply, the end of the lesson. It stands still under the text for as long as that leaves
-// the text room to be read; otherwise it follows the text, and the foot of the lesson leads to it.
+// Container for a stop's next step: the prediction, its feedback or the lesson summary. It sticks below the text if enough room remains;
+// otherwise it scrolls with the text and the footer links to it.
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { create } from 'zustand';
 
-/** Of the height there is, at most so much stands still. */
+/** Maximum fraction of the body's height that the sticky container may take. */
 const MOST_OF_BODY = 0.62;
 
-/** So little of the text may lie under it without being missed. */
+/** Text may be covered by this much before the overflow hint appears. */
 const TOLERANCE_PX = 4;
 
-/** Whether it lies below what is seen. */
+/** Whether the next step is below the visible area. */
 export const useBelow = create<{ readonly below: boolean }>()(() => ({ below: false }));
 
-/** `follows`: what has just come into it is gone to when this changes. */
+/** Scrolls to the end whenever `scrollKey` changes, to reveal new content. */
 export function Next({ follows, children }: { readonly follows: string; readonly children: ReactNode }) {
   const next = useRef<HTMLDivElement>(null);
   useStandingStill(next);
@@ -28,7 +28,7 @@ export function Next({ follows, children }: { readonly follows: string; readonly
   );
 }
 
-/** Scrolls to it: to its beginning where it is higher than what is seen. */
+/** Scrolls to the next step, aligning its top if it is taller than the viewport. */
 export function showNext(): void {
   const next = document.querySelector<HTMLElement>('.lesson-next');
   if (next === null) return;
@@ -38,14 +38,14 @@ export function showNext(): void {
   next.querySelector('h3')?.focus({ preventScroll: true });
 }
 
-/** As far as it goes: nothing of what ends there is left in what fades out. */
+/** Scrolls fully to the end, so that no text stays in the fade-out area. */
 function toEnd(next: HTMLElement): void {
   stand(next);
   const body = next.parentElement!;
   body.scrollTo({ top: body.scrollHeight });
 }
 
-/** Whether it stands still, and whether it is in sight. */
+/** Updates whether the container is sticky and whether it is offscreen. */
 function stand(next: HTMLElement): void {
   const { offsetHeight: height } = next;
   const body = next.parentElement!;
@@ -54,7 +54,7 @@ function stand(next: HTMLElement): void {
   const text = next.previousElementSibling as HTMLElement | null;
   const textEnd = text === null ? 0 : text.offsetTop + text.offsetHeight;
   next.toggleAttribute('data-more', still && textEnd > body.scrollTop + body.clientHeight - height + TOLERANCE_PX);
-  // What takes the focus above must not hide behind it.
+  // Keep focused elements from being hidden behind the sticky container.
   body.style.scrollPaddingBottom = still ? `${height}px` : '';
   useBelow.setState({ below: !still && next.offsetTop + height / 2 > body.scrollTop + body.clientHeight });
 }

@@ -1,4 +1,4 @@
-// A lesson's Markdown in the player. Emphasis marks a term where it is defined.
+// Renders a lesson's Markdown. Emphasis marks the definition of a term.
 import { memo } from 'react';
 import { parseBlocks, parseInline, withoutLinks } from '../../../core/markdown/markup.ts';
 import { Markup } from '../../../ui/kit/Markup.tsx';

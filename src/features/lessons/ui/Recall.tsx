@@ -1,4 +1,4 @@
-// Questions about earlier lessons, one after another. What is missed is asked again after a later lesson.
+// Asks review questions from earlier lessons, one at a time. Missed questions return after a later lesson.
 import { useEffect, useRef, useState } from 'react';
 import { ArrowRight } from 'lucide-react';
 import { useChoices } from '../../../ui/state/choices.ts';
@@ -8,7 +8,7 @@ import { focusIfFree } from './focus.ts';
 import { withRecalled, type Card } from './recall.ts';
 
 interface RecallProps {
-  /** Taken when it is first drawn: answers change what is due. */
+  /** Must be fixed at mount, because answering changes which cards are due. */
   readonly cards: readonly Card[];
   readonly onDone: () => void;
 }

@@ -1,4 +1,4 @@
-// Proposers, acceptors and learners of one slot, apart: what each node does in each role at the moment shown. In a real system, as here, a node has all three.
+// Table of what each node is doing as proposer, acceptor and learner for one slot. Every node has all three roles, as in real systems.
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { CellFrame, Frame, NodeFrame } from '../../../core/view/frame.ts';
 

@@ -1,5 +1,4 @@
-// What a lesson says of its run by itself: that every rule is on where the story was told broken before, and what a check found where it
-// stopped the run. Both come from the engine, not from the lesson's prose.
+// Lesson notes that are derived from the run rather than from the lesson text.
 import { useEffect } from 'react';
 import { OctagonAlert, ShieldCheck } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
@@ -7,10 +6,10 @@ import { isBroken } from '../../../core/sim/config.ts';
 import { useChoices } from '../../../ui/state/choices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-/** What turns a rule off in a scenario's text. */
+/** Matches a scenario setting that disables a rule. */
 const BREAKS = /\bbreak=|\bsync-policy=(early|background)/;
 
-/** Where a run begins after one that was broken on purpose, of which a band told: that this one is not. */
+/** Notes that all rules are enabled when a new run follows a deliberately broken one. */
 export function Rules({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const config = useRunState((s) => s.frame?.config);
   const before = [lesson.scenario, ...lesson.stops.slice(0, stop).flatMap((s) => s.scenario ?? [])];
@@ -25,7 +24,7 @@ export function Rules({ lesson, stop }: { readonly lesson: Lesson; readonly stop
   );
 }
 
-/** The violation that the stop is there to show, with the two facts that disagree. */
+/** Shows the violation at this stop, with its two conflicting facts. */
 export function Found() {
   const violation = useRunState((s) => (s.frame?.wentOn === true ? null : (s.frame?.violation ?? null)));
   const shown = violation !== null;

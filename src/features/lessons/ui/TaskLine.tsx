@@ -1,4 +1,4 @@
-// Something to bring about by acting: asked of the engine whenever the moment shown has changed, and done once it has held.
+// A hands-on task in a lesson. Its goal is checked whenever the playhead moves.
 import { useEffect, useState } from 'react';
 import { CircleCheck, Target } from 'lucide-react';
 import type { Task } from '../model/lesson.ts';
@@ -22,7 +22,7 @@ export function TaskLine({ task }: { readonly task: Task }) {
   );
 }
 
-/** Whether the goal has held since this was drawn: once it has, it stays. */
+/** Returns true once the goal has held at any point since mounting. */
 function useHasHeld(goal: string): boolean {
   const [held, setHeld] = useState(false);
   useEffect(() => {
@@ -32,7 +32,7 @@ function useHasHeld(goal: string): boolean {
       timer = null;
       engine.request('holds', { condition: goal }).then(
         (reply) => reply.holds && setHeld(true),
-        // Refused or lost: asked again at the next change.
+        // On failure, retry at the next change.
         () => undefined,
       );
     };

@@ -1,4 +1,4 @@
-// A lesson’s text, written beside the lesson: what is typed is shown at once, what leads to the stop at the cursor is run anew, and each mistake has its line.
+// Lesson editor with a live preview. Reruns the scenario up to the stop at the cursor and lists errors by line.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
 import { minutesOf } from '../model/index.ts';
@@ -46,12 +46,12 @@ function NothingYet() {
   );
 }
 
-/** The line of the stop that the lesson is at, where it is open; so that opening its text leaves it there. */
+/** Returns the line of the current stop if this lesson is open, so that opening the editor does not change the stop. */
 function lineShown(id: string): number {
   return useChoices.getState().lesson === id ? (readOwn(id)!.stopLines[useLesson.getState().stop] ?? 1) : 1;
 }
 
-/** After the last key, or once the cursor has stayed in another stop. */
+/** Debounce delay for the preview, after typing or moving the cursor to another stop. */
 const SHOW_AFTER_MILLIS = 700;
 
 /** Text that is not saved yet, with the stored version from which the user started typing. */
@@ -119,7 +119,7 @@ function Writing({ stored }: { readonly stored: OwnLesson }) {
   );
 }
 
-/** Shows the stop at the cursor, and runs it anew when what leads there has changed. What running it has found. */
+/** Previews the stop at the cursor and reruns it when its scenario changes. Returns any error from running it. */
 function useLivePreview(id: string, read: ReadLesson, stop: number): Mistake | null {
   const [ran, setRan] = useState<{ readonly of: string; readonly mistake: Mistake | null }>({ of: '', mistake: null });
   const scenario = read.scenarios[stop] ?? '';
@@ -129,7 +129,7 @@ function useLivePreview(id: string, read: ReadLesson, stop: number): Mistake | n
   useEffect(() => {
     if (!readable || phone) return undefined;
     const show = (): void => {
-      // The run that is being made may be that of an older text.
+      // Wait if a run is still opening, because it may be from an older text.
       if (isOpening(id)) timer = setTimeout(show, SHOW_AFTER_MILLIS);
       else if (!isShown(id, stop)) void showStop(id, stop).then((mistake) => setRan({ of: scenario, mistake }));
     };
@@ -143,7 +143,7 @@ interface MistakesProps {
   readonly mistakes: readonly Mistake[];
   readonly warnings: readonly Mistake[];
   readonly onGo: (line: number) => void;
-  /** Where there are none. */
+  /** Shown if there are no errors or warnings. */
   readonly children: ReactNode;
 }
 
@@ -175,7 +175,7 @@ function Mistakes({ mistakes, warnings, onGo, children }: MistakesProps) {
   );
 }
 
-/** Selects the line, and brings it into sight. */
+/** Selects a line and scrolls it into view. */
 function goToLine(field: HTMLTextAreaElement, line: number): void {
   const lines = field.value.split('\n');
   const start = lines.slice(0, line - 1).reduce((sum, l) => sum + l.length + 1, 0);

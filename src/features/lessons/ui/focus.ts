@@ -1,16 +1,19 @@
-// Who has the focus while a lesson goes on: the lesson takes it along. From others it takes it only where the person has just asked for the lesson. The
-// sheet of an assignment does the same.
+// Focus management for lessons and assignment sheets. Focus follows the lesson as it advances, but is taken from other elements only right
+// after the user opened the lesson.
 
 const asked = { at: -Infinity };
-/** A run is soon opened. What has not come by then takes the focus from nobody. */
+/** A focus request expires after this long. Opening a run normally takes much less. */
 const PATIENCE_MILLIS = 10_000;
 
-/** A lesson was begun, gone back to, or another of its stops was opened. */
+/** Call when the user starts or resumes a lesson, or opens another stop. */
 export function askForFocus(): void {
   asked.at = performance.now();
 }
 
-/** Gives it the focus where that is on nothing, in the lesson already, or on what was pressed for the lesson; never where somebody types. */
+/**
+ * Focuses the element if nothing has focus, focus is already in the lesson, or a focus request is pending. A pending request never takes
+ * focus from a text field or dialog.
+ */
 export function focusIfFree(element: HTMLElement | null): void {
   if (element === null) return;
   const focused = document.activeElement;

@@ -1,9 +1,9 @@
-// The lesson under way: which stop, where its run stands, and the way on. The run is the engine's; here is only what is asked of it:
-//   goOn → (back to the stop) → acts of the next stop → run-until its condition, at the lesson's pace → there
-//   goOn → a stop that begins a run of its own: opened there
-//   goOn → a way that is more than acts and one condition: made as a whole, gone back, and played
-// The way is judged from where it began, not from where the run stands: skipped, stopped and gone on with, or asked for twice, it ends at the
-// same moment. The student may act at any stop. Then the run is no longer the lesson's, and is begun anew from the lesson's own text.
+// Lesson player: tracks the current stop and drives the engine, which owns the run. `advanceLesson` does one of three things:
+// - returns to the stop, applies the next stop's inputs, and runs until its condition at the lesson's pace;
+// - opens the next stop directly, if that stop starts its own run;
+// - for a scripted transition, executes the whole script, rewinds, and plays it.
+// The condition is evaluated from the start of the transition, not from the playhead, so a skipped, resumed or repeated transition ends at
+// the same event. If the student changes the run at a stop, the run is recreated from the lesson text.
 import { create } from 'zustand';
 import { FIRST_BRANCH_NAME } from '../../../core/history/run.ts';
 import type { Lesson } from '../model/lesson.ts';
@@ -23,19 +23,21 @@ import { askForFocus } from './focus.ts';
 import { NOTHING_YET, withAnswer, withStop } from './progress.ts';
 
 export interface LessonState extends LessonAt {
-  /** opening: the run is made · there: at the stop · running: on the way to the next · strayed: something else stopped it on the way. */
+  /**
+   * `opening`: creating the run. `there`: at the stop. `running`: playing to the next stop. `strayed`: interrupted before the next stop.
+   */
   readonly phase: 'opening' | 'there' | 'running' | 'strayed';
 }
 
 const CANNOT_GO_ON = 'The lesson could not go on';
 
 export const useLesson = create<LessonState>()(asItWasLeft);
-// After the page is loaded again the lesson is where it was.
+// Persist the lesson position across page reloads.
 useLesson.subscribe(({ stop, phase, place, left }) => {
   const { run } = useRunState.getState();
   useChoices.setState((c) => {
     c.lessonAt = { stop, place, left };
-    // And after other runs were opened meanwhile.
+    // Also store it per lesson, so that it survives opening other runs.
     if (c.lesson !== '' && phase !== 'opening' && place !== null && run?.session === place.session)
       c.lessonRuns[c.lesson] = { run: run.id, at: { stop, place, left } };
   });
@@ -62,12 +64,12 @@ export function progressOf(id: string): LessonProgress {
 }
 
 /**
- * Each way on is numbered: one that was overtaken by another says nothing any more. `skips`: gone at once. `speed`: the person's own, to be had
- * again after the lesson. `scenario`: what led to the stop reached last.
+ * `number` identifies the latest transition, so that superseded transitions can abort. `skips`: jump instead of playing. `speed`: the
+ * user's playback speed, restored after the lesson. `scenario`: the scenario of the last stop reached.
  */
 const way = { number: 0, skips: false, speed: 0, scenario: '' };
 
-// Left: by its button, or since another run was opened.
+// Clean up when the lesson closes, either by its button or because another run was opened.
 useChoices.subscribe((now, before) => {
   if (now.lesson !== '' || before.lesson === '') return;
   way.number++;
@@ -75,18 +77,18 @@ useChoices.subscribe((now, before) => {
   way.speed = 0;
 });
 
-/** What led to the stop that was reached last, as it was written then. */
+/** Scenario text of the last stop reached, as it was at that time. */
 export const scenarioShown = (): string => way.scenario;
 
-/** Opens the lesson at a stop: its run is executed up to there at once. */
+/** Opens the lesson at a stop, executing its run up to that stop without animation. */
 export const openStop = async (lesson: Lesson, stop: number): Promise<boolean> => (await tryStop(lesson, stop)).ok;
 
-/** The same; where it was not opened, with the reason, or '' where something newer has overtaken it. */
+/** Like `openLessonStop`, but returns the error on failure. The error is '' if a newer request superseded this one. */
 export async function tryStop(lesson: Lesson, stop: number): Promise<Opened> {
   const number = ++way.number;
   const before = useLesson.getState();
   useLesson.setState({ stop, phase: 'opening' });
-  // The text may be changed while the run is being made.
+  // The lesson text may be edited while the run is being created.
   const scenario = scenarioOf(lesson, stop);
   const opened = await makeRun(lesson, stop);
   if (number !== way.number) return { ok: false, error: '' };
@@ -101,7 +103,7 @@ export async function tryStop(lesson: Lesson, stop: number): Promise<Opened> {
   return opened;
 }
 
-/** The lesson’s run, executed up to a stop. It replaces the lesson’s previous run, unless the user has changed that run. */
+/** Opens the lesson's run, executed up to a stop. Replaces the lesson's previous run unless the user has changed that run. */
 async function makeRun(lesson: Lesson, stop: number): Promise<Opened> {
   const { run } = useRunState.getState();
   const own = useChoices.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
@@ -123,13 +125,13 @@ function showLesson(lesson: Lesson): void {
   askForFocus();
   useChoices.setState((c) => {
     c.lesson = lesson.id;
-    // The text that is being written stays beside its lesson.
+    // Keep the editor drawer open next to its lesson.
     if (c.drawer !== 'writing') c.drawer = null;
   });
   readOnPhone();
 }
 
-/** Back to the lesson where it was left, in its own run; where that is gone, in a new one. */
+/** Resumes the lesson in its stored run, or in a new run if that was deleted. */
 export async function comeBack(lesson: Lesson): Promise<void> {
   const kept = useChoices.getState().lessonRuns[lesson.id];
   const runs = kept === undefined ? [] : await engine.request('runs').catch(() => []);
@@ -144,10 +146,10 @@ export async function comeBack(lesson: Lesson): Promise<void> {
   if (left === null && place !== null && now !== null && !isOther(place) && now.event !== place.event) await seek(place.event);
 }
 
-/** From the stop to the next; after a stop on the way, the rest of it. */
+/** Advances to the next stop, or resumes an interrupted transition. */
 export async function goOn(lesson: Lesson): Promise<void> {
   const { stop, phase, left } = useLesson.getState();
-  if (phase === 'opening' || phase === 'running') return; // pressed twice
+  if (phase === 'opening' || phase === 'running') return; // ignore a double click
   const next = lesson.stops[stop + 1];
   if (next === undefined) return finish(lesson);
   // Engine 3 lacks the `event` condition, which replaying a script needs.
@@ -159,17 +161,17 @@ export async function goOn(lesson: Lesson): Promise<void> {
   if (from !== null) await travel(lesson, from);
 }
 
-/** The rest of the way to the next stop, at once. */
+/** Jumps to the next stop without playing the rest of the transition. */
 export async function skipAhead(lesson: Lesson): Promise<void> {
   const { stop } = useLesson.getState();
   if (lesson.stops[stop + 1]?.script !== undefined) return void (await openStop(lesson, stop + 1));
   way.skips = true;
   const { left } = useLesson.getState();
-  // Null while the lesson's own acts are being made: the way that follows them is skipped then.
+  // Null while the lesson's inputs are being applied. In that case `skips` takes effect once they are done.
   if (left !== null) await travel(lesson, left);
 }
 
-// Does at the stop what the lesson does there. Where the way begins, or null where it does not.
+// Applies the lesson's inputs at the current stop. Returns the start of the transition, or null on failure or cancellation.
 async function leave(lesson: Lesson, acts: Lesson['stops'][number]['acts']): Promise<Place | null> {
   useLesson.setState({ phase: 'running' });
   if (!(await backToStop(lesson))) return null;
@@ -184,7 +186,7 @@ async function leave(lesson: Lesson, acts: Lesson['stops'][number]['acts']): Pro
   return left;
 }
 
-// The whole way is made first, so that it is known where it ends.
+// Executes the whole script first to find its last event, then rewinds and plays it.
 async function replay(lesson: Lesson): Promise<void> {
   if (!(await backToStop(lesson))) return;
   const { stop, place } = useLesson.getState();
@@ -213,12 +215,12 @@ async function travel(lesson: Lesson, left: Place, to?: string): Promise<void> {
       ? { reached: true, event: from }
       : await attempt(CANNOT_GO_ON, () => engine.request('run-until', { condition: until, speed, from }));
   if (number !== way.number) return;
-  // Reached by a run in which the person had a hand, the next stop's text would not be true of it.
+  // If the user changed the run, the next stop's text would not describe it.
   if (reply?.reached === true && !isOther(left)) arrive(lesson, stop + 1, { ...left, event: reply.event });
   else useLesson.setState({ phase: 'strayed' });
 }
 
-/** To the moment of the stop. Where the run is no longer the lesson's, or has left the stop, it is made anew. */
+/** Seeks to the current stop. Recreates the run if it was changed or has left the stop. */
 export async function backToStop(lesson: Lesson): Promise<boolean> {
   const { stop, place, left } = useLesson.getState();
   if (place === null || left !== null || isOther(place)) return openStop(lesson, stop);
@@ -226,7 +228,7 @@ export async function backToStop(lesson: Lesson): Promise<boolean> {
   return true;
 }
 
-/** Whether the run is no longer that of the place: another was opened, or the person has acted or undone since. */
+/** Whether another run or branch was opened, or the user applied or undid an input, since `place` was recorded. */
 export function isOther(place: Place): boolean {
   const now = runNow();
   return now !== null && (now.session !== place.session || now.branch !== place.branch || now.acts !== place.acts);
@@ -242,7 +244,7 @@ function finish(lesson: Lesson): void {
   keep(lesson, { ...progressOf(lesson.id), done: true });
 }
 
-/** From the first stop, with no answers. */
+/** Restarts the lesson from the first stop and clears its answers. */
 export async function takeAgain(lesson: Lesson): Promise<void> {
   if (!(await openStop(lesson, 0))) return;
   const before = progressOf(lesson.id);
@@ -263,7 +265,7 @@ function arrive(lesson: Lesson, stop: number, place: Place | null, scenario = sc
   keep(lesson, withStop(lesson, progressOf(lesson.id), stop));
 }
 
-/** Where the run stands, by the engine's own word: the frame on the screen may be older. Null: the engine has died. */
+/** Asks the engine for the current position, since the displayed frame may be stale. Null if the engine has crashed. */
 async function here(): Promise<Place | null> {
   const shown = await engine.request('digest').catch(() => null);
   const run = runNow();

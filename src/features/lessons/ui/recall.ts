@@ -1,19 +1,19 @@
-// Which questions about earlier lessons are asked next: what was missed, what has not been asked, then what was right long ago. Plain data.
+// Spaced repetition of questions about earlier lessons: missed questions first, then unasked ones, then those answered correctly long ago.
 import type { Lesson, Question } from '../model/lesson.ts';
 import { recallOrder } from '../model/order.ts';
 import type { LessonProgress, Recalled } from '../state/content-items.ts';
 import { NOTHING_YET, score } from './progress.ts';
 
 export interface Card {
-  /** `phantom/0`: under which its answer is kept. */
+  /** Storage key of the answer, such as `phantom/0`. */
   readonly key: string;
   readonly lesson: Lesson;
   readonly question: Question;
-  /** Its options by their index, in the order shown. */
+  /** Option indexes in display order. */
   readonly order: readonly number[];
 }
 
-/** So many other questions come before one is asked again that was right. */
+/** Number of other questions asked before a correctly answered question is repeated. */
 const REST = 10;
 
 interface Learnt {
@@ -25,8 +25,8 @@ const cardsOf = (lesson: Lesson): readonly Card[] =>
   (lesson.recall ?? []).map((question, i) => ({ key: `${lesson.id}/${i}`, lesson, question, order: recallOrder(lesson, i) }));
 
 /**
- * At most `most` questions for the end of `after`: about lessons that are done, and about all that `after` builds on, done or not. First comes one
- * that was missed, or one about a lesson with wrong predictions; then one about what `after` builds on.
+ * Picks up to `maxCards` questions for the end of lesson `after`, from completed lessons and from all prerequisites of `after`. A missed
+ * question, or one about a lesson with wrong predictions, is first; a question about a prerequisite is second.
  */
 export function dueCards(all: readonly Lesson[], { lessons, recalled }: Learnt, after: Lesson, most: number): readonly Card[] {
   const next = nextNumber(recalled);
@@ -50,7 +50,7 @@ export function dueCards(all: readonly Lesson[], { lessons, recalled }: Learnt, 
   return [...new Set([...(first === undefined ? [] : [first]), ...built.slice(0, 1), ...others, ...built, ...due])].slice(0, most);
 }
 
-/** The lessons that it builds on, and those that these build on: each by its id, with the steps to it. */
+/** Maps the ID of each direct or transitive prerequisite to its distance from the lesson. */
 function baseOf(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<string, number> {
   const found = new Map<string, number>();
   let layer: readonly Lesson[] = [lesson];
@@ -62,7 +62,7 @@ function baseOf(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<string, num
   return found;
 }
 
-/** Those whose last answer was wrong. */
+/** Questions whose most recent answer was wrong. */
 export const missedCards = (all: readonly Lesson[], recalled: Recalled): readonly Card[] =>
   all.flatMap(cardsOf).filter(({ key }) => recalled[key]?.right === false);
 

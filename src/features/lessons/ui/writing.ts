@@ -1,5 +1,5 @@
-// A lesson that is being written: the example that one begins with, the stop at the cursor, and the lesson beside its text: shown anew where what leads to that stop has
-// changed.
+// Lesson editor support: the starter example, the stop at the cursor, and the live preview, which reloads when that stop's scenario
+// changes.
 import doc from '../../../../docs/reference/lessons.md?raw';
 import { withEngineField } from '../model/engine-field.ts';
 import { exampleIn } from '../model/guide.ts';
@@ -17,7 +17,7 @@ import { scenarioShown, tryStop, useLesson } from './player.ts';
 
 export { doc as HOW_TO_WRITE };
 
-/** The lesson that the document explains. */
+/** The example lesson from the authoring guide. */
 export const EXAMPLE = withEngineField(exampleIn(doc));
 
 export function openWriting(id: string): void {
@@ -27,7 +27,7 @@ export function openWriting(id: string): void {
   });
 }
 
-/** A new lesson from the example, beside those that are there. */
+/** Creates a lesson from the example under an unused title, opens it in the editor and returns its ID. */
 export function beginWriting(): string {
   const names = new Set(useOwnLessons.getState().lessons.map((l) => l.name));
   let n = 1;
@@ -51,7 +51,7 @@ export function saveLesson(id: string): void {
 export const withLessonEngine = async (id: string, text: string): Promise<string> =>
   withEngineField(text, (await engineOfLesson(id)).engine);
 
-/** The stop in whose part of the text the line is; the first where it is above them all. */
+/** Index of the stop that contains the line, or 0 if the line is above all stops. */
 export const stopAt = ({ stopLines }: ReadLesson, line: number): number =>
   Math.max(
     0,
@@ -60,20 +60,20 @@ export const stopAt = ({ stopLines }: ReadLesson, line: number): number =>
 
 export const isOpening = (id: string): boolean => useChoices.getState().lesson === id && useLesson.getState().phase === 'opening';
 
-/** Whether the lesson beside the text is at the stop, by the run that the text describes; or is playing towards the next stop. */
+/** Whether the preview shows the stop with an up-to-date scenario, or is playing toward the next stop. */
 export function isShown(id: string, stop: number): boolean {
   const { stop: at, phase } = useLesson.getState();
   if (useChoices.getState().lesson !== id) return false;
   return phase === 'running' || (at === stop && scenarioShown() === readOwn(id)?.scenarios[stop]);
 }
 
-/** Makes the run of the stop and shows it. What running it has found, or null. */
+/** Opens the stop in the preview. Returns the error found while running it, or null. */
 export async function showStop(id: string, stop: number): Promise<Mistake | null> {
   const lesson = readOwn(id)?.lesson ?? null;
   if (lesson?.stops[stop] === undefined) return null;
   const opened = await tryStop(lesson, stop);
   if (opened.ok || opened.error === '') return null;
-  // Told beside the text, at its line.
+  // The editor shows the error at its line instead.
   dismissNotice('open');
   return mistakeOf(opened.error);
 }

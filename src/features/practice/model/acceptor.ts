@@ -1,5 +1,5 @@
-// What an acceptor decides when a Prepare, an Accept or a heartbeat comes: what it answers, what must be on its disk first, what it reports, and
-// what it may take for chosen (A1–A5, D2–D4, R2).
+// Exercise questions for an acceptor that receives a Prepare, an Accept or a heartbeat: its reply, what it must persist first, which votes
+// it reports and which slots it may treat as chosen (A1-A5, D2-D4, R2).
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry } from '../../../protocols/common/entry.ts';
@@ -10,14 +10,14 @@ import { beginReplay, replayRecord } from '../../../protocols/paxos/algorithm/re
 import { NONE, type Choice, type Decision, type Part } from './decision.ts';
 import { effectsOf, incoming, leaving, recordIn, senderOf, type Leaving, type Situation } from './situation.ts';
 
-/** A list of slots longer than this is no question any more. */
+/** Questions with more slots than this are omitted. */
 const MOST_SLOTS = 7;
-/** Votes below what a Prepare asks for are offered as well. */
+/** Also offer this many slots below the first slot that the Prepare requests. */
 const SLOTS_BELOW = 2;
 
 const ANSWERS: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];
 
-/** A1, A2, D2. */
+/** Handling a Prepare [A1, A2, D2]. */
 export const prepare: Decision = {
   id: 'prepare',
   parts: (s) => {
@@ -34,7 +34,7 @@ export const prepare: Decision = {
   },
 };
 
-/** A3, D3. */
+/** Handling an Accept [A3, D3]. */
 export const accept: Decision = {
   id: 'accept',
   parts: (s) => {
@@ -50,7 +50,7 @@ export const accept: Decision = {
   },
 };
 
-/** A5, R2. Asked where there is something to learn, or to refuse. */
+/** Handling a heartbeat [A5, R2]. Asked only if the node has something to learn or must reject the heartbeat. */
 export const heartbeat: Decision = {
   id: 'heartbeat',
   parts: (s) => {
@@ -82,7 +82,7 @@ function answer(s: Situation, among: readonly MessageType[], rule: string): Part
   };
 }
 
-/** The rule that says what must be on disk before the answer leaves. */
+/** Returns the rule that determines what must be on disk before the reply is sent. */
 const beforeLeaving = (answered: readonly string[] | undefined): string =>
   answered?.includes('Promise') === true ? 'D2' : answered?.includes('Accepted') === true ? 'D3' : 'D4';
 
@@ -97,7 +97,7 @@ function writes(s: Situation, records: Readonly<Partial<Record<'promise' | 'vote
     choices,
     decided: (effects) => [recordIn(effects)?.type ?? 'nothing'],
     rule: (_, move) => beforeLeaving(move['answer']),
-    // What the disk holds already may be written once more. But a refusal promises nothing (D4).
+    // Rewriting what the disk already holds is allowed, but a rejection must not write a promise [D4].
     allows: ([chosen], move) =>
       move['answer']?.includes('Reject') !== true &&
       givesBack(s.node, records[chosen as 'promise' | 'vote'] ?? null) === givesBack(s.node, recordIn(effectsOf(s))),
@@ -109,7 +109,7 @@ function recordText(r: DiskRecord): string {
   return r.type === 'promise' ? `Its promise of ${printBallot(r.ballot)}` : r.type;
 }
 
-/** D7: what recovery would find with this record behind all others. */
+/** [D7] Summarizes the state that recovery would produce if this record were appended. */
 function givesBack(node: Node, record: DiskRecord | null): string {
   const found = { ...beginReplay(), promised: node.promised, log: node.log.clone() };
   if (record !== null) replayRecord(found, record);
@@ -130,12 +130,12 @@ function leaves(s: Situation): Part {
         .filter((l) => l.to === senderOf(s) && isAnswer(l))
         .map((l) => (l.waits ? 'synced' : 'now')),
     rule: (_, move) => beforeLeaving(move['answer']),
-    // Where what it says is synced already, there is nothing to wait for.
+    // Replying at once is allowed if the promise or vote is already synced.
     allows: ([chosen]) => chosen === 'now' && isSynced(s),
   };
 }
 
-/** D2, D3: whether the promise or the vote that is asked for has been synced. */
+/** [D2, D3] Whether the requested promise or vote is already synced. */
 function isSynced(s: Situation): boolean {
   const asked = incoming(s, 'Prepare');
   if (asked !== null) return compareBallots(s.syncedPromise, asked.ballot) >= 0;
@@ -175,7 +175,7 @@ function takesAsChosen(s: Situation, slots: readonly Slot[], upTo: Slot): Part {
 const votedFrom = (node: Node, from: Slot): readonly Slot[] =>
   range(Math.max(from, node.log.floor + 1), node.log.lastVote()).filter((n) => node.log.vote(n) !== undefined);
 
-/** From … to …, both included. */
+/** Lists the slots from `from` to `to`, inclusive. */
 export const range = (from: Slot, to: Slot): readonly Slot[] => Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 
 export const slotChoice = (slot: Slot): Choice => ({ id: String(slot), text: `Slot ${slot}` });

@@ -1,5 +1,5 @@
-// What a node decides to become a leader, and to stay one: its ballot, when its Prepares leave, whether it leads yet, what it proposes first, and
-// when it gives up (E1, D1, L1, L3, L7).
+// Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes first and when
+// it steps down (E1, D1, L1, L3, L7).
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { isMember, membersInForce } from '../../../protocols/paxos/algorithm/configuration.ts';
@@ -10,10 +10,10 @@ import { range } from './acceptor.ts';
 import type { Choice, Decision, Part } from './decision.ts';
 import { incoming, leaving, senderOf, type Situation } from './situation.ts';
 
-/** More slots than this to propose in at once are tiresome. */
+/** Skip situations that require proposals in more slots than this. */
 const MOST_SLOTS = 4;
 
-/** E1, D1: nobody was heard for a time-out. */
+/** [E1, D1] The election timer fires. */
 export const timeOut: Decision = {
   id: 'time-out',
   parts: (s) => {
@@ -52,7 +52,7 @@ export const timeOut: Decision = {
   },
 };
 
-/** L1, L3: a promise of its ballot has come, its own among them. */
+/** [L1, L3] A candidate receives a promise for its ballot, possibly its own. */
 export const promise: Decision = {
   id: 'promise',
   parts: (s) => {
@@ -79,7 +79,7 @@ export const promise: Decision = {
   },
 };
 
-/** L3: the slots that are not known to be chosen, up to the last one in which a vote was reported. */
+/** [L3] The slots that are not known to be chosen, up to the highest reported vote. */
 function toPropose({ node }: Situation, promises: readonly PromiseMessage[]): readonly Slot[] {
   const chosen = Math.max(node.commitIndex, ...promises.map((p) => p.chosenUpTo));
   const last = Math.max(chosen, ...promises.flatMap((p) => p.votes.map((v) => v.slot)));
@@ -106,13 +106,13 @@ function proposes(slot: Slot, reported: readonly ReportedVote[]): Part {
 const choiceOf = (entry: Entry): Choice => ({ id: printEntry(entry), text: entry.type === 'noop' ? 'A no-op' : printEntry(entry) });
 const entryOf = (e: Extract<Effect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : printEntry(e.entry));
 
-/** L7, E2: somebody has refused what it sent as a leader or a candidate. */
+/** [L7, E2] A leader or candidate receives a Reject. */
 export const reject: Decision = {
   id: 'reject',
   parts: (s) => {
     const m = incoming(s, 'Reject');
     const { role, ballot } = s.node;
-    // A late refusal of an earlier ballot may tell of a higher one: the rules allow to go on and to give up.
+    // Skip a late Reject of an earlier ballot that reports a higher one: the rules allow both continuing and stepping down.
     if (m === null || role === 'follower' || sameBallot(m.refused, ballot) !== compareBallots(m.promised, ballot) > 0) return null;
     const does = role === 'leader' ? 'lead' : 'ask for promises';
     return [

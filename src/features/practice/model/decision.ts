@@ -1,5 +1,5 @@
-// What is to be decided in a situation, part by part, and how a choice is judged: by what the engine does there. No part has a list of right
-// answers. It says what may be chosen, reads from the engine's effects what was chosen, and names the rule that another choice breaks.
+// The questions of an exercise step and their grading. Questions have no answer key: each lists its choices, derives the correct answer
+// from the engine's effects, and names the rule that a wrong choice violates.
 import type { Effect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { effectsOf, type Situation } from './situation.ts';
 
@@ -12,27 +12,27 @@ export interface Part {
   readonly id: string;
   readonly ask: string;
   readonly choices: readonly Choice[];
-  /** Several may be chosen. `NONE` stands for none of them. */
+  /** Allows multiple choices. `NONE_CHOICE` means none of them. */
   readonly many?: true;
-  /** It is asked only where another part was answered with this. */
+  /** The question is asked only if the question `part` was answered with `choice`. */
   readonly after?: { readonly part: string; readonly choice: string };
-  /** What the effects say that the node has decided. */
+  /** Derives the node's answer from the engine's effects. */
   readonly decided: (effects: readonly Effect[]) => readonly string[];
-  /** The rule that a wrong choice breaks. */
+  /** Returns the rule that a wrong choice violates. */
   readonly rule: (chosen: readonly string[], move: Move) => string;
-  /** Whether the rules allow this as well, though the engine does otherwise. */
+  /** Whether the rules also allow a choice that differs from the engine's. */
   readonly allows?: (chosen: readonly string[], move: Move) => boolean;
 }
 
 export const NONE: Choice = { id: 'none', text: 'None' };
 
-/** What was chosen, by part. */
+/** The selected choice IDs, keyed by question ID. */
 export type Move = Readonly<Record<string, readonly string[]>>;
 
-/** A kind of situation that is worth an exercise. */
+/** A kind of situation that exercises ask about. */
 export interface Decision {
   readonly id: string;
-  /** The parts to be decided; null where the situation is of another kind. It knows what the node knows, and not what the engine does. */
+  /** Returns the questions, or null if the situation is of another kind. Uses only the node's state, not the engine's result. */
   readonly parts: (s: Situation) => readonly Part[] | null;
 }
 
@@ -41,13 +41,13 @@ export interface Fault {
   readonly rule: string;
 }
 
-/** The parts that are asked, given what has been chosen so far. */
+/** Returns the questions that apply, given the answers so far. */
 export const asked = (parts: readonly Part[], move: Move): readonly Part[] =>
   parts.filter(({ after }) => after === undefined || (move[after.part] ?? []).includes(after.choice));
 
 export const isWhole = (parts: readonly Part[], move: Move): boolean => asked(parts, move).every((p) => (move[p.id] ?? []).length > 0);
 
-/** The move that these effects are: the engine's own where they are its. */
+/** Returns the answers that correspond to the given effects. */
 export function moveOf(parts: readonly Part[], effects: readonly Effect[]): Move {
   const move: Record<string, readonly string[]> = {};
   for (const p of parts) if (asked([p], move).length > 0) move[p.id] = p.decided(effects);
@@ -56,7 +56,7 @@ export function moveOf(parts: readonly Part[], effects: readonly Effect[]): Move
 
 export const engineMove = (s: Situation, parts: readonly Part[]): Move => moveOf(parts, effectsOf(s));
 
-/** The first part that breaks a rule; null where the rules allow the whole move. What follows from a wrong choice is not judged. */
+/** Returns the first answer that violates a rule, or null if all are allowed. Answers after a wrong one are not graded. */
 export function judge(s: Situation, parts: readonly Part[], move: Move): Fault | null {
   const effects = effectsOf(s);
   for (const p of asked(parts, move)) {

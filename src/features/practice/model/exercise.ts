@@ -1,5 +1,5 @@
-// An exercise: one node of a random run, and some of the moments at which it had to decide. A seed and a level always give the same one, so that a
-// class can do it together.
+// Generates an exercise: a few decision points of one node in a random run. The same seed and level always produce the same exercise, so a
+// class can work on it together.
 import { makeStream, pick, type Stream } from '../../../base/prng.ts';
 import { isClient, type EventNumber, type NodeId } from '../../../base/units.ts';
 import type { NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
@@ -16,13 +16,13 @@ import { makeRun } from './random-run.ts';
 import type { Situation } from './situation.ts';
 
 export interface Level {
-  /** In addresses. */
+  /** The ID used in URLs. */
   readonly id: string;
   readonly title: string;
   readonly about: string;
   readonly nodes: number;
   readonly decisions: readonly Decision[];
-  /** Parts that this level leaves out. */
+  /** IDs of the questions that this level omits. */
   readonly without: readonly string[];
 }
 
@@ -61,14 +61,14 @@ export const LEVELS: readonly Level[] = [
   },
 ];
 
-/** One thing to decide. */
+/** One decision in an exercise. */
 export interface Step {
   readonly situation: Situation;
   readonly decision: string;
   readonly parts: readonly Part[];
-  /** What the engine did, in a sentence with its reason. */
+  /** A description of what the engine did and why. */
   readonly told: string;
-  /** What the node has done since the step before, in sentences. */
+  /** Descriptions of the node's events since the previous step. */
   readonly since: readonly string[];
 }
 
@@ -77,14 +77,14 @@ export interface Exercise {
   readonly seed: number;
   readonly node: NodeId;
   readonly steps: readonly Step[];
-  /** The whole run, to be looked at. */
+  /** The whole run as a scenario, so that the user can inspect it. */
   readonly scenario: string;
 }
 
 export const HIGHEST_SEED = 999_999;
 const STEPS = 8;
 const FEWEST_STEPS = 6;
-/** Each try is another run; one of them has always been enough. */
+/** Maximum number of random runs to try for an exercise with enough steps. */
 const MOST_TRIES = 50;
 const SEEDS_APART = 1_000_003;
 
@@ -113,9 +113,9 @@ function attempt(level: Level, seed: number, runSeed: number): Exercise {
 }
 
 interface DecisionPoint extends Omit<Step, 'since'> {
-  /** Which of its kind it is, by what is right there: so that no answer is right more often than others. */
+  /** A category based on the correct answer. Used to balance the answers in an exercise. */
   readonly kind: string;
-  /** How many parts the right move has. */
+  /** Number of questions in the correct answer. */
   readonly decides: number;
 }
 
@@ -131,7 +131,7 @@ interface Watched {
   before: SimNode;
 }
 
-/** Notes each decision of each node, with the node's state just before. */
+/** Records every decision point of every node, with the node's state just before it. */
 class Watcher {
   readonly nodes: Watched[] = [];
   private readonly level: Level;
@@ -172,7 +172,7 @@ class Watcher {
   }
 }
 
-/** What the event gave its node to handle. */
+/** Returns the message or timer that the node handled in this event, if any. */
 function inputOf({ happening: h }: EventRecord): NodeInput | null {
   if (h.kind === 'deliver' && !isClient(h.flight.to)) return { kind: 'message', from: h.flight.from, message: h.flight.message };
   return h.kind === 'timer' ? { kind: 'timer', timer: h.timer } : null;
@@ -181,7 +181,7 @@ function inputOf({ happening: h }: EventRecord): NodeInput | null {
 function kindOf(decision: string, parts: readonly Part[], right: Move): string {
   const said = parts.map((p) => {
     const chosen = right[p.id] ?? [];
-    // Which slot or entry it is makes no other kind; between how many entries one has to choose does.
+    // The category ignores the specific slot or entry, but depends on the number of candidate entries.
     if (/^\d/.test(chosen[0] ?? '')) return 'a number';
     return p.id.startsWith('slot-') ? `${chosen.includes('∅') ? 'filled' : 'adopted'} of ${p.choices.length}` : chosen.join();
   });
@@ -190,7 +190,7 @@ function kindOf(decision: string, parts: readonly Part[], right: Move): string {
 
 const varietyOf = (moments: readonly DecisionPoint[]): number => new Set(moments.map((m) => m.kind)).size * STEPS + moments.length;
 
-/** As many kinds as there are, each about as often, in the order of time. Where there are too many, those with most to decide. */
+/** Picks steps evenly from all categories, preferring those with more questions, and returns them in chronological order. */
 function choose(moments: readonly DecisionPoint[], s: Stream): readonly DecisionPoint[] {
   const left = new Map<string, DecisionPoint[]>();
   for (const m of [...moments].sort((a, b) => b.decides - a.decides)) left.set(m.kind, [...(left.get(m.kind) ?? []), m]);

@@ -1,17 +1,17 @@
-// The judge over many random moments: it accepts exactly the moves that SPEC.md allows, and names a rule that the others break.
+// Over many random situations, the grader must accept exactly the answers that SPEC.md allows and name a violated rule for all others.
 import { expect, it } from 'vitest';
 import { below, makeStream, type Stream } from '../../../base/prng.ts';
 import { asked, engineMove, judge, NONE, type Move, type Part } from './decision.ts';
 import { LEVELS, makeExercise } from './exercise.ts';
 import { brokenBy } from './spec-testing.ts';
 
-/** How many exercises of each level. */
+/** Number of exercises per level. */
 const EXERCISES: Readonly<Record<string, number>> = { follower: 10, leader: 40 };
 const MOVES = 12;
 
 const FAULTS = ['A1', 'A2', 'A3', 'A5', 'D1', 'D2', 'D3', 'D4', 'D5', 'E1', 'E2', 'L1', 'L3', 'L4', 'L5', 'L7', 'R1', 'R2', 'R3', 'S2'];
 
-it('accepts what the rules allow, and names a rule that is broken by the rest', { tags: ['slow'] }, () => {
+it('accepts the answers that the rules allow and names a violated rule for the others', { tags: ['slow'] }, () => {
   const stream = makeStream(14, 'moves');
   const named = new Set<string>();
   const mistakes: string[] = [];
@@ -37,7 +37,7 @@ it('accepts what the rules allow, and names a rule that is broken by the rest', 
   expect(allowed).toBeGreaterThan(500);
 });
 
-/** Any choice for each part that is asked after the choices before it. */
+/** Picks a random choice for each question that applies after the earlier choices. */
 function randomMove(parts: readonly Part[], stream: Stream): Move {
   const move: Record<string, readonly string[]> = {};
   for (const part of parts) if (asked([part], move).length > 0) move[part.id] = anyOf(part, stream);

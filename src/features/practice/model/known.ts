@@ -1,4 +1,4 @@
-// What the node knows at the moment at which it decides, in words: what stands in its memory and on its disk, and nothing else.
+// Formats a node's local state (memory and disk only) at a decision point, for display.
 import { nameOf, type Slot } from '../../../base/units.ts';
 import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { bitOf, membersInForce } from '../../../protocols/paxos/algorithm/configuration.ts';
@@ -8,25 +8,25 @@ import { incoming, type Situation } from './situation.ts';
 
 export interface KnownSlot {
   readonly slot: Slot;
-  /** '' where it has not voted. */
+  /** Empty if the node has not voted in this slot. */
   readonly entry: string;
   readonly ballot: string;
   readonly synced: boolean;
-  /** What it knows to be chosen there; '' where it knows of nothing. */
+  /** The entry that the node knows to be chosen, or empty. */
   readonly chosen: string;
   readonly applied: boolean;
-  /** R1: who has voted for what it proposes there, as far as it has heard; null where it proposes nothing. */
+  /** [R1] The nodes whose votes for the proposal have arrived, or null if the node has no open proposal in this slot. */
   readonly votes: readonly string[] | null;
 }
 
 export interface Known {
   readonly facts: readonly (readonly [string, string])[];
   readonly slots: readonly KnownSlot[];
-  /** L1: the promises that it has for its ballot, with the votes that they report. */
+  /** [L1] The promises received for the node's ballot, with their reported votes. */
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
 }
 
-/** Slots that are shown below the first that is not known to be chosen. */
+/** Number of slots shown below the first relevant slot. */
 const BEHIND = 2;
 const MOST_SLOTS = 12;
 
@@ -70,7 +70,7 @@ function roleOf({ role, ballot, leader, leaderBallot }: Node): string {
   return leader === 0 ? 'follower; knows no leader' : `follows ${nameOf(leader)} in ${printBallot(leaderBallot)}`;
 }
 
-/** Where something is open, and a little before it; from where a Prepare asks for votes. */
+/** Selects the slots to show, starting shortly before the first unapplied slot or the first slot that a Prepare requests. */
 function shownSlots(s: Situation): readonly Slot[] {
   const { node } = s;
   const last = node.log.last();

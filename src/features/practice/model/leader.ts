@@ -1,4 +1,5 @@
-// What a leader decides when a vote or a request comes: whether the slot is chosen, what it may apply, and where a command goes (R1, R3, L4, L5, S2).
+// Exercise questions for a leader that receives a vote or a request: whether the slot is chosen, which slots it may apply and what it does
+// with a command (R1, R3, L4, L5, S2).
 import type { Slot } from '../../../base/units.ts';
 import { bitOf } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { sameBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
@@ -11,7 +12,7 @@ import { incoming, leaving, senderOf, type Situation } from './situation.ts';
 
 const MOST_SLOTS = 6;
 
-/** R1, R3. */
+/** Handling an Accepted message [R1, R3]. */
 export const accepted: Decision = {
   id: 'accepted',
   parts: (s) => {
@@ -49,7 +50,7 @@ function applies(slots: readonly Slot[]): Part {
   };
 }
 
-/** L4, L5, S2. */
+/** Handling a client request [L4, L5, S2]. */
 export const request: Decision = {
   id: 'request',
   parts: (s) => {
@@ -73,7 +74,7 @@ export const request: Decision = {
           if (chosen === 'answer') return 'D5';
           return l.proposals.has(Number(chosen)) ? 'L5' : 'L4';
         },
-        // S2: however often a command is proposed, it takes effect once. So one that the node has already may be treated as new, or not.
+        // [S2] A command takes effect once however often it is proposed, so treating a pending duplicate as new is also allowed.
         allows: ([chosen]) => {
           if (m.sequence <= last) return chosen === 'answer';
           const hasRoom = l.nextSlot <= s.node.commitIndex + s.node.settings.window;
@@ -84,7 +85,7 @@ export const request: Decision = {
   },
 };
 
-/** Whether the command is in the log, not yet applied, or waits for room. */
+/** Whether the command is queued, or is in the log but not yet applied. */
 function holds({ node }: Situation, m: Request): boolean {
   const isIt = (c: Pick<Request, 'session' | 'sequence'>): boolean => c.session === m.session && c.sequence === m.sequence;
   const open = range(node.appliedIndex + 1, node.log.last()).map((slot) => node.log.chosen(slot) ?? node.log.vote(slot)?.entry);

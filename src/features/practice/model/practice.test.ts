@@ -1,4 +1,5 @@
-// Exercises on many random runs: what the engine does is accepted, and what it would do without a rule is refused with that rule.
+// Over many random runs, the engine's own decisions must be accepted, and its decisions with a rule disabled must be rejected under that
+// rule.
 import { describe as group, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { Runner } from '../../../core/scenario/runner.ts';
@@ -15,13 +16,13 @@ const steps: readonly Step[] = exercises.flatMap((e) => e.steps);
 const of = (decision: string): readonly Step[] => steps.filter((s) => s.decision === decision);
 
 group('exercises', () => {
-  it('are long enough, and the same for everybody', () => {
+  it('have enough steps and are deterministic', () => {
     for (const e of exercises) expect(e.steps.length, `${e.level.id} ${e.seed}`).toBeGreaterThanOrEqual(6);
     const { level, seed, ...first } = exercises[0]!;
     expect(makeExercise(level, seed).scenario).toBe(first.scenario);
   });
 
-  it('ask for several things, and no answer is right nearly always', () => {
+  it('have varied correct answers', () => {
     for (const decision of ['prepare', 'accept', 'promise', 'accepted']) {
       const rights = of(decision).map((s) => engineMove(s.situation, s.parts)[s.parts[0]!.id]!.join());
       const most = Math.max(...[...new Set(rights)].map((r) => rights.filter((x) => x === r).length));
@@ -29,7 +30,7 @@ group('exercises', () => {
     }
   });
 
-  it('tell what happened, from a run that can be opened', () => {
+  it('come from a scenario that reproduces their events', () => {
     const { scenario, steps: told } = exercises.at(-1)!;
     const opened = openScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
@@ -47,7 +48,7 @@ group('exercises', () => {
     expect(runner.last).toMatchObject({ number: last.event, at: last.at, actor: last.node.id });
   });
 
-  it('show what the node knows', () => {
+  it("show the node's local state", () => {
     for (const { situation } of steps) {
       const { facts, slots } = knownIn(situation);
       expect(facts.find(([name]) => name === 'Promised')).toBeDefined();
@@ -57,7 +58,7 @@ group('exercises', () => {
 });
 
 group('the judge', () => {
-  it('accepts what the engine does, which can always be chosen', () => {
+  it("accepts the engine's answers, which are always among the choices", () => {
     for (const { situation, parts } of steps) {
       const move = engineMove(situation, parts);
       expect(judge(situation, parts, move)).toBeNull();
@@ -78,7 +79,7 @@ group('the judge', () => {
     ['apply-past-gap', 'accepted', 'R3'],
     ['believe-commit-index', 'heartbeat', 'R2'],
     ['no-dedup', 'request', 'S2'],
-  ])('refuses what an engine with %s does at %s, by rule %s', (name, decision, rule) => {
+  ])('rejects the answers of an engine with %s at %s under rule %s', (name, decision, rule) => {
     let refused = 0;
     for (const { situation, parts } of of(decision)) {
       const move = moveOf(parts, effectsOf(situation, [name]));
@@ -90,7 +91,7 @@ group('the judge', () => {
     expect(refused).toBeGreaterThan(0);
   });
 
-  it('names a rule for every other choice, or accepts it because it comes to the same', () => {
+  it('names a rule for every other choice, unless the choice is equivalent', () => {
     const accepted = new Set<string>();
     for (const { situation, parts, decision } of steps) {
       const right = engineMove(situation, parts);
@@ -103,7 +104,7 @@ group('the judge', () => {
           else expect(fault).toEqual({ part: part.id, rule: expect.stringMatching(/^[ADELRS]\d$/) });
         }
     }
-    // Written once more, or sent at once where all is synced; a command that the leader has already, treated as new.
+    // The equivalent choices: a redundant write, replying at once when already synced, and either handling of a pending duplicate command.
     expect([...accepted].sort()).toEqual([
       'accept: leave now',
       'accept: write promise',
@@ -115,7 +116,7 @@ group('the judge', () => {
     ]);
   });
 
-  it('lets a node write once more what its disk holds, and not refuse after a sync', () => {
+  it('allows a redundant write, but not a write or sync before a Reject', () => {
     const again = of('accept').filter((s) => recordIn(effectsOf(s.situation)) === null);
     for (const { situation, parts } of again) {
       const right = engineMove(situation, parts);
@@ -133,7 +134,7 @@ const toggled = (chosen: readonly string[], id: string): readonly string[] => {
   return id === NONE.id || now.length === 0 ? [NONE.id] : now;
 };
 
-it('counts the first tries by rule, up to the part that was wrong', () => {
+it('counts first attempts per rule, up to the first wrong answer', () => {
   const { situation, parts } = of('accept').find((s) => engineMove(s.situation, s.parts)['answer']!.includes('Accepted'))!;
   const move: Move = { ...engineMove(situation, parts), write: ['nothing'] };
   const wrong = count({}, parts, move, { part: 'write', rule: 'D3' });

@@ -1,5 +1,5 @@
-// A run for exercises, made from a seed: a small cluster whose links fail and mend while its leader proposes, so that votes are scattered when
-// somebody else takes over. It is written down as a scenario while it happens, so that the whole cluster can be looked at afterwards.
+// Generates a seeded run for exercises. Links fail and recover while the leader proposes, so votes are scattered when another node takes
+// over. The run is recorded as a scenario so that the user can inspect it afterward.
 import { below, between, chance, makeStream, pick, type Stream } from '../../../base/prng.ts';
 import { ms, type Micros, type NodeId } from '../../../base/units.ts';
 import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
@@ -10,7 +10,7 @@ import type { Input } from '../../../core/sim/inputs.ts';
 import { paxosWorld } from '../../../core/sim/world.ts';
 
 const EPISODES = 8;
-/** How long somebody is given to lead, in looks. */
+/** Maximum number of polls while waiting for a new leader. */
 const MOST_LOOKS = 20;
 const LOOK_MICROS = ms(6);
 
@@ -19,7 +19,7 @@ function configOf(seed: number, nodes: number): Config {
     ...DEFAULT_CONFIG,
     seed,
     nodes,
-    // Elections begin at once, so that ballots meet; everything that Multi-Paxos can do without is off.
+    // Disable optional features. Without pre-vote, elections start immediately, so ballots conflict.
     preVote: false,
     checkQuorum: false,
     checkpointEvery: 0,
@@ -40,15 +40,15 @@ function configOf(seed: number, nodes: number): Config {
   };
 }
 
-/** Executes the run, telling every event to `listen`. Returns it as a scenario’s text. */
+/** Executes the run, passing every event to `listen`, and returns it as scenario text. */
 export function makeRun(title: string, seed: number, nodes: number, listen: Listener): string {
   const story = new Story(title, configOf(seed, nodes), listen);
-  story.pass(ms(220)); // somebody leads by then
+  story.pass(ms(220)); // Long enough for the first election.
   for (let n = 0; n < EPISODES; n++) story.episode();
   return `${story.lines.join('\n')}\n`;
 }
 
-/** One run under way. Used once. */
+/** Generates one run. Single use. */
 class Story {
   readonly lines: string[];
   private readonly runner: Runner;
@@ -65,7 +65,7 @@ class Story {
     this.lines.push(`run ${printMicros(micros)}`);
   }
 
-  /** The leader’s links fail and mend, somebody else comes to lead, and now and then all is mended. */
+  /** Disrupts the leader's links, elects another leader, and sometimes heals the cluster. */
   episode(): void {
     const s = this.stream;
     const leader = this.leader();
@@ -73,7 +73,7 @@ class Story {
     if (leader !== 0 && this.up().length > this.quorum() && chance(s, 400_000)) this.do({ kind: 'crash', node: leader });
     const others = this.up().filter((n) => n !== leader);
     const candidate = pick(s, others);
-    // Now and then the old leader does not hear the new one: others refuse it then.
+    // Sometimes cut the new leader's link to the old one, so that the old leader gets rejections from the others.
     if (leader !== 0 && chance(s, 500_000) && !this.runner.world.isCut(candidate, leader))
       this.do({ kind: 'cut', from: candidate, to: leader });
     this.do({ kind: 'campaign', node: candidate });
@@ -81,7 +81,7 @@ class Story {
     if (chance(s, 500_000)) this.mend();
   }
 
-  /** Each slot’s Accepts reach other nodes than the last one’s, or nobody. */
+  /** Varies the leader's links so that each slot's Accepts reach different nodes, or none. */
   private scatter(leader: NodeId): void {
     const s = this.stream;
     const others = this.runner.world.nodes.map((n) => n.id).filter((n) => n !== leader);
@@ -107,7 +107,7 @@ class Story {
   private readonly up = (): readonly NodeId[] => this.runner.world.nodes.filter((n) => n.status === 'up').map((n) => n.id);
   private readonly quorum = (): number => (this.runner.world.nodes.length >> 1) + 1;
 
-  /** Who leads the highest ballot; 0: nobody. */
+  /** Returns the leader with the highest ballot, or 0 if there is none. */
   private leader(): NodeId {
     const leaders = paxosWorld(this.runner.world).nodes.filter((n) => n.status === 'up' && n.node.role === 'leader');
     return leaders.sort((a, b) => b.node.ballot.round - a.node.ballot.round)[0]?.id ?? 0;

@@ -1,4 +1,4 @@
-// What a student's first tries say of each rule: what to practise.
+// Counts a student's first attempts per rule, to recommend what to practice.
 import { asked, type Fault, type Move, type Part } from './decision.ts';
 
 export interface Tally {
@@ -6,10 +6,10 @@ export interface Tally {
   readonly wrong: number;
 }
 
-/** By rule. */
+/** Counts of right and wrong answers, keyed by rule. */
 export type Tallies = Readonly<Record<string, Tally>>;
 
-/** The first try at a step: each part up to the wrong one was right; what came after it was not judged. */
+/** Adds a first attempt at a step. Answers before the wrong one count as right; later answers are not counted. */
 export function count(tallies: Tallies, parts: readonly Part[], move: Move, fault: Fault | null): Tallies {
   const counted: Record<string, Tally> = { ...tallies };
   for (const part of asked(parts, move)) {
@@ -22,7 +22,7 @@ export function count(tallies: Tallies, parts: readonly Part[], move: Move, faul
   return counted;
 }
 
-/** The rules that were broken, the one most often broken first. */
+/** Returns the violated rules, most frequently violated first. */
 export const toPractise = (tallies: Tallies): readonly string[] =>
   Object.entries(tallies)
     .filter(([, t]) => t.wrong > 0)

@@ -1,4 +1,4 @@
-// A moment at which one node has to decide something: its state just before, and what comes in. Only what the node itself knows is in it.
+// A decision point of one node: its state just before the event, and its input. Contains only what the node itself knows.
 import type { Address, EventNumber, Micros } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { Effect, NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
@@ -9,38 +9,37 @@ import { step } from '../../../protocols/paxos/algorithm/step.ts';
 import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 
 export interface Situation {
-  /** The event of its run at which it came. */
+  /** The event number in the run. */
   readonly event: EventNumber;
   readonly at: Micros;
-  /** Just before. Never changed. */
+  /** The node's state just before the event. Never mutated. */
   readonly node: Node;
-  /** What it has written, and no sync has covered. */
+  /** Records that are written but not yet synced. */
   readonly unsynced: readonly DiskRecord[];
-  /** D7: the highest ballot in what is synced: what it has promised, were it to crash now. */
+  /** [D7] The highest ballot in the synced records, which is the promise that would survive a crash. */
   readonly syncedPromise: Ballot;
   readonly input: NodeInput;
 }
 
-/** What the engine wants done, by the rules; or without some of them, for the tests. */
+/** Runs the engine on a copy of the node and returns its effects. Tests can disable rules with `broken`. */
 export function effectsOf({ node, input, at }: Situation, broken: readonly SwitchName[] = []): readonly Effect[] {
   const copy = cloneNode(node);
   copy.settings = { ...copy.settings, broken: new Set(broken) };
   return step(copy, input, at);
 }
 
-/** The message that has come, where it is of that type. */
+/** Returns the incoming message if it has the given type, otherwise null. */
 export function incoming<T extends MessageType>(s: Situation, type: T): Extract<Message, { type: T }> | null {
   return s.input.kind === 'message' && s.input.message.type === type ? (s.input.message as Extract<Message, { type: T }>) : null;
 }
 
-/** Who sent what has come; 0 where it is no message. */
+/** The sender of the incoming message, or 0 if the input is not a message. */
 export const senderOf = ({ input }: Situation): Address => (input.kind === 'message' ? input.from : 0);
 
-/** A message that the node wants sent. */
 export interface Leaving {
   readonly to: Address;
   readonly message: Message;
-  /** Until its disk has synced what is written. */
+  /** True if the message is held until the disk has synced. */
   readonly waits: boolean;
 }
 
@@ -50,7 +49,7 @@ export const leaving = (effects: readonly Effect[]): readonly Leaving[] =>
     return e.kind === 'write' ? e.then.map(({ to, message }) => ({ to, message, waits: true })) : [];
   });
 
-/** The first record that it wants written, but for those that may wait. */
+/** Returns the first record that the effects write, ignoring lazy writes. */
 export function recordIn(effects: readonly Effect[]): DiskRecord | null {
   for (const e of effects) if (e.kind === 'write' && e.record !== null && e.lazy !== true) return e.record;
   return null;

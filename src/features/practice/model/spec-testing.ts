@@ -1,5 +1,5 @@
-// For the tests of the judge: SPEC.md read a second time, as the rules that a move breaks in a situation. It uses neither the engine's step nor what
-// the parts of a decision say.
+// An independent implementation of SPEC.md, used as an oracle in the grading tests. It uses neither the engine nor the questions' own
+// logic.
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry } from '../../../protocols/common/entry.ts';
@@ -17,7 +17,7 @@ const slotsOf = (chosen: readonly string[] | undefined): string =>
 const from = (first: Slot, last: Slot): readonly Slot[] => Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 const listed = (slots: readonly Slot[]): string => slots.map(String).sort().join();
 
-/** The codes of the rules that the move breaks. */
+/** Returns the IDs of the rules that the answers violate. */
 export function brokenBy(s: Situation, move: Move): readonly string[] {
   const { input } = s;
   const found: Readonly<Record<string, boolean>> =

@@ -1,4 +1,4 @@
-// How an exercise begins: how hard, and which one.
+// Start screen of a practice exercise: selects the difficulty level and the seed.
 import { useState } from 'react';
 import { ArrowRight } from 'lucide-react';
 import { HIGHEST_SEED, LEVELS } from '../model/exercise.ts';

@@ -1,4 +1,4 @@
-// The end of an exercise: how many first tries were right, which rules to practise, and what one may do now.
+// End screen of a practice exercise: the first-try score, the rules to practice, and follow-up actions.
 import { useState } from 'react';
 import { ArrowRight, Eye, Link, RotateCcw } from 'lucide-react';
 import type { Exercise } from '../model/exercise.ts';
@@ -56,7 +56,7 @@ export function Finish({ exercise }: { readonly exercise: Exercise }) {
   );
 }
 
-/** So that a class does the same one. */
+/** A link that gives a whole class the same exercise. */
 function ShareLink({ exercise }: { readonly exercise: Exercise }) {
   const [copied, setCopied] = useState(false);
   const address = `${location.href.replace(/#.*/s, '')}#practise=${exercise.level.id}&seed=${exercise.seed}`;
@@ -65,7 +65,7 @@ function ShareLink({ exercise }: { readonly exercise: Exercise }) {
       await navigator.clipboard.writeText(address);
       setCopied(true);
     } catch {
-      // Refused, or a page without https: the address stands there to be copied by hand.
+      // Permission denied or no HTTPS. The URL is displayed and can be copied manually.
     }
   };
   return (

@@ -1,4 +1,4 @@
-// What can be done at a step: check the move, ask for the answer, look at the whole cluster, go on.
+// Buttons of an exercise step: check the move, show the answer, view the cluster, continue.
 import { ArrowRight, Eye, Network } from 'lucide-react';
 import { isWhole } from '../model/decision.ts';
 import type { Step } from '../model/exercise.ts';

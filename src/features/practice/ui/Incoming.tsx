@@ -1,4 +1,4 @@
-// What has come to the node: a message with its fields, or the end of a time-out; and what the node did since the step before.
+// Shows the message or timeout that the node must handle, and the node's events since the previous step.
 import { isClient, nameOf } from '../../../base/units.ts';
 import type { Step } from '../model/exercise.ts';
 import { plural } from '../../../base/words.ts';

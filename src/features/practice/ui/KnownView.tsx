@@ -1,4 +1,4 @@
-// What the node knows: a few facts, and its log. Nothing that only others know.
+// Shows the node's local state and log, and nothing that only other nodes know.
 import { useMemo } from 'react';
 import { HardDrive } from 'lucide-react';
 import { knownIn, type Known, type KnownSlot } from '../model/known.ts';

@@ -1,11 +1,11 @@
-// One thing to decide, with its choices.
+// One decision within an exercise move, with its choices.
 import type { Part } from '../model/decision.ts';
 import { choose } from './practising.ts';
 
 interface PartProps {
   readonly part: Part;
   readonly chosen: readonly string[];
-  /** The number keys are for it. */
+  /** Whether the number keys select this part's choices. */
   readonly inTurn: boolean;
   readonly over: boolean;
   readonly wrong: boolean;

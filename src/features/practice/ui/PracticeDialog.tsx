@@ -1,4 +1,5 @@
-// Be the node: the student plays one node of a random run. A message comes, and they decide what to answer, what to write first, what to propose.
+// "Be the node" exercise: the student plays one node of a random run and decides, for each incoming message, what to reply, persist and
+// propose.
 import { closeDialog } from '../../../ui/state/choices.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Begin } from './Begin.tsx';

@@ -1,4 +1,5 @@
-// One step: what the node knows, what has come, and the move that is put together. Number keys choose, Enter goes on.
+// One exercise step: the node's state, the incoming event and the move being composed. Number keys select choices; Enter checks or
+// continues.
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import type { Exercise, Step } from '../model/exercise.ts';
 import { asked } from '../model/decision.ts';
@@ -21,7 +22,7 @@ export function StepView({ exercise, step, at }: StepProps) {
   const over = stage === 'right' || stage === 'shown';
   const turn = over ? undefined : partInTurn(step.parts, move);
   const view = useRef<HTMLDivElement>(null);
-  // The keys are for this step as soon as it is there.
+  // Take focus on mount so that the keyboard shortcuts work immediately.
   useEffect(() => view.current?.focus({ preventScroll: true }), []);
   return (
     <div ref={view} className="practice" tabIndex={-1} role="group" aria-labelledby="practice-comes" onKeyDown={(e) => onKey(e, step)}>
@@ -72,6 +73,6 @@ function onKey(event: KeyboardEvent, step: Step): void {
   const now = usePractising.getState();
   const taken = now.move[part.id]?.includes(choice.id) === true;
   const turn = partInTurn(step.parts, now.move);
-  // The focus is elsewhere: what was chosen, and what is asked now.
+  // The buttons do not have focus, so announce the selection and the next question to screen readers.
   say('selection', `${choice.text}${taken ? '' : ', taken back'}. ${turn === undefined || turn === part ? '' : turn.ask}`);
 }

@@ -1,4 +1,4 @@
-// What the rules say of the move: the rule that it breaks, or what the engine did there, and why.
+// Feedback on a move: the rule that it breaks, or what the engine did and why.
 import { useEffect, useRef } from 'react';
 import { Check, Eye, X } from 'lucide-react';
 import { engineMove, type Move } from '../model/decision.ts';

@@ -1,5 +1,4 @@
-// The exercise under way: which step, what has been chosen there, and what the first tries came to. It outlives the dialog, so that one can look at
-// the whole cluster and come back.
+// State of the current exercise. It outlives the dialog, so that the user can view the cluster and return.
 import { create } from 'zustand';
 import { asked, engineMove, isWhole, judge, NONE, type Fault, type Move, type Part } from '../model/decision.ts';
 import { HIGHEST_SEED, LEVELS, makeExercise, type Exercise, type Level, type Step } from '../model/exercise.ts';
@@ -10,20 +9,20 @@ import { openStanding } from '../../../ui/state/files.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 export interface Practising {
-  /** Null: none was begun. */
+  /** Null if no exercise has been started. */
   readonly exercise: Exercise | null;
-  /** The step shown; after the last one, how many there are. */
+  /** Index of the current step. Equals the step count once the exercise is finished. */
   readonly at: number;
   readonly move: Move;
-  /** choosing: a move is put together · wrong: it was, and breaks a rule · right: it stands · shown: the answer was asked for. */
+  /** `choosing`: composing a move. `wrong`: the move breaks a rule. `right`: the move is valid. `shown`: the answer was revealed. */
   readonly stage: 'choosing' | 'wrong' | 'right' | 'shown';
   readonly fault: Fault | null;
-  /** Whether the step has been tried. */
+  /** Whether the current step has been attempted. */
   readonly tried: boolean;
-  /** For each step that is over, whether the first try was right. */
+  /** For each attempted step, whether the first attempt was correct. */
   readonly firstTries: readonly boolean[];
   readonly tallies: Tallies;
-  /** The solution is gone through: nothing is asked. */
+  /** True while walking through the solution, with no questions asked. */
   readonly solving: boolean;
 }
 
@@ -38,7 +37,7 @@ export function begin(level: Level, seed: number): void {
   usePractising.setState({ exercise: makeExercise(level, seed), ...BEGUN });
 }
 
-/** What an address asks for: `practise=leader&seed=7`. */
+/** Starts the exercise named in a URL fragment such as `practise=leader&seed=7`. */
 export function beginNamed(id: string, seed: number): void {
   begin(LEVELS.find((l) => l.id === id) ?? LEVELS[0]!, Math.min(HIGHEST_SEED, Math.max(1, seed)));
 }
@@ -54,7 +53,7 @@ export function leave(): void {
 
 export const stepAt = ({ exercise, at }: Pick<Practising, 'exercise' | 'at'>): Step | null => exercise?.steps[at] ?? null;
 
-/** The part that the number keys are for: the first without an answer, or the last. */
+/** The part that the number keys apply to: the first unanswered part, or else the last. */
 export function partInTurn(parts: readonly Part[], move: Move): Part | undefined {
   const shown = asked(parts, move);
   return shown.find((p) => (move[p.id] ?? []).length === 0) ?? shown.at(-1);
@@ -90,7 +89,7 @@ function tally({ parts }: Step, fault: Fault | null): void {
   });
 }
 
-/** The engine’s own move. A step that was not tried counts as not known. */
+/** Reveals the engine's move. A step that was not attempted counts as wrong. */
 export function showAnswer(): void {
   const state = usePractising.getState();
   const step = stepAt(state);
@@ -105,7 +104,7 @@ export function next(): void {
   if (solving) showAnswer();
 }
 
-/** Opens the exercise’s run on the stage, just after the event of the step shown. */
+/** Opens the exercise's run on the stage, just after the current step's event. */
 export async function showCluster(): Promise<void> {
   const state = usePractising.getState();
   const step = stepAt(state);

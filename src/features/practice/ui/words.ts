@@ -1,4 +1,4 @@
-// The rules that exercises are about, in a few words each.
+// Short labels for the rules that exercises cover, by rule code.
 import { joinWords } from '../../../base/words.ts';
 
 export const ABOUT: Readonly<Record<string, string>> = {

@@ -2,9 +2,9 @@
 import type { ExportedRuns, ImportedRuns } from '../../../runtime/storage/run-backup.ts';
 
 export type RescueRequest =
-  /** A run as a trace file. Null: the run used last. */
+  /** Exports a run as a trace file. Null selects the most recently used run. */
   | { readonly type: 'trace'; readonly run: string | null }
-  /** A run as a backup record. Null: all runs. */
+  /** Exports a run as a backup record. Null selects all runs. */
   | { readonly type: 'export'; readonly run: string | null }
   | { readonly type: 'import'; readonly records: readonly unknown[] };
 
@@ -14,7 +14,7 @@ export interface RescueReplies {
   import: ImportedRuns;
 }
 
-/** `home`: the path of the page's folder. */
+/** `home` is the path of the page's folder. */
 export type ToRescue = RescueRequest & { readonly home: string };
 
 export type FromRescue<Type extends keyof RescueReplies = keyof RescueReplies> = RescueReplies[Type] | { readonly error: string };

@@ -1,4 +1,4 @@
-// A stored run as a trace file, from whichever copy can be read, with the digests that are known without executing it.
+// Exports a stored run as a trace without executing it, from the database or the backup journal. Includes any digests already stored.
 import type { Run } from '../../../core/history/run.ts';
 import { aboutOf } from '../../../core/history/about.ts';
 import type { StoredRun } from '../../../runtime/storage/durable.ts';
@@ -15,7 +15,6 @@ type Stored = Pick<
   'session' | 'title' | 'author' | 'notes' | 'bookmarks' | 'header' | 'branches' | 'journal' | 'cut' | 'engine'
 >;
 
-/** A store that does not answer in this time is given up. */
 const PATIENCE_MS = 6_000;
 
 export async function rescued(platform: Platform): Promise<FromRescue<'trace'>> {
@@ -53,7 +52,7 @@ async function secondCopy({ files }: Platform): Promise<Stored | null> {
   return { session: head.session, engine: head.engine, header: head.header, ...about, branches, journal, cut };
 }
 
-/** None where no moments were kept: then nothing confirms the run when it is opened. */
+/** Returns no digests if no keyframes were persisted. The trace then cannot be verified when opened. */
 async function digestsOf({ moments }: Platform, run: Stored): Promise<ReadonlyMap<number, readonly DigestAt[]>> {
   const table = await inTime(moments()).catch(() => null);
   const past = new Past(table, false);
@@ -72,7 +71,7 @@ function fileOf(stored: Stored, digests: ReadonlyMap<number, readonly DigestAt[]
   return { name: `${fileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 
-/** Up to the cut: what lies beyond had not taken effect. */
+/** Truncates the run at the cut, because later inputs had not taken effect. */
 function traceOf({ header, branches, journal, cut, ...about }: Stored): Run {
   const tips = branches.map((b) => (b.id === cut.branch ? { ...b, tip: cut.event } : b));
   const own = new Map(tips.map(({ id, tip }) => [id, (journal.get(id) ?? []).filter((e) => e.event < tip)]));

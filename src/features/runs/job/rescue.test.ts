@@ -1,4 +1,4 @@
-// A stored run written to a file without being executed, from either copy; the file opens as the same run.
+// Tests exporting a stored run as a trace without executing it.
 import { expect, it } from 'vitest';
 import { rescued } from './rescue-run.ts';
 import { Device, Page } from '../../../runtime/host/testing.ts';
@@ -22,17 +22,17 @@ async function reopened(device: Device): Promise<unknown> {
   return page.ask('digest');
 }
 
-it('is the same run, from the database', async () => {
+it('rescues the same run from the database', async () => {
   const { device, digest } = await played();
   expect(await reopened(device)).toEqual(digest);
 });
 
-it('is the same run, from the second copy, where the database cannot be read', async () => {
+it('rescues the same run from the backup journal if the database cannot be read', async () => {
   const { device, digest } = await played();
   device.wrap = (durable) => ({ ...durable, load: () => Promise.reject(new Error('It is damaged.')) });
   expect(await reopened(device)).toEqual(digest);
 });
 
-it('says why, where nothing can be read', async () => {
+it('returns an error if nothing can be read', async () => {
   expect(await rescued(new Device().platform())).toEqual({ error: 'Nothing is stored of this run.' });
 });

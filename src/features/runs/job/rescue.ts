@@ -1,4 +1,4 @@
-// Entry of the worker that reads and writes stored runs without executing them: for backups, and for a run that does not open.
+// Entry point of the worker that reads and writes stored runs without executing them, for backups and for runs that fail to open.
 import type { FromRescue, ToRescue } from './rescue-protocol.ts';
 import { answerRescue } from './rescue-requests.ts';
 

@@ -28,7 +28,7 @@ it.each([
   expect([await isBackup(file), await readBackup(file)]).toEqual([true, { ok: true, value: { ...BACKUP, damaged: 0 } }]);
 });
 
-it('names the cause of a refusal', async () => {
+it('reports why a backup was rejected', async () => {
   expect(await read(TEXT.slice(0, -20))).toMatchObject({ error: expect.stringContaining('incomplete') });
   expect(await read(TEXT.replace('"version":1', '"version":2'))).toMatchObject({ error: expect.stringContaining('newer version') });
   expect(await readBackup({ size: MAX_BACKUP_BYTES + 1 } as Blob)).toMatchObject({ error: expect.stringContaining('500 MB') });

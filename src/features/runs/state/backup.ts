@@ -49,7 +49,7 @@ export const backUpEverything = (): Promise<void> =>
     report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup holds ${holds}.`, problems);
   });
 
-/** Merges a backup into this browser's data. Resolves to an error message if the file was refused, otherwise to null. */
+/** Merges a backup into this browser's data. Resolves to an error message if the file was rejected, otherwise to null. */
 export const restoreBackup = (file: Blob, name: string): Promise<string | null> =>
   whileBusy('Restoring the backup', async () => {
     const read = await readBackup(file);

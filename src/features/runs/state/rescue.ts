@@ -13,8 +13,8 @@ export async function saveStored(): Promise<void> {
   showNotice({ id: 'saved', tone: 'info', title: `Saved as ${answer.name}`, text });
 }
 
-/** A new run begins; the one that does not open stays where it is. */
+/** Starts a new run. The run that failed to open stays in storage. */
 export const startFresh = (): Promise<void> => engine.restart({ fresh: true }).catch(() => undefined);
 export const tryAgain = (): Promise<void> => engine.restart().catch(() => undefined);
-/** A file that is being opened: the run at hand stays. */
+/** Cancels opening a file and keeps the current run. */
 export const stopOpening = (): Promise<unknown> => engine.request('stop-opening').catch(() => undefined);

@@ -1,4 +1,4 @@
-// The runs that this browser keeps: asked for when somebody looks at them, and changed through the engine.
+// List of the runs stored in this browser. Fetched on demand and modified through the engine.
 import { create } from 'zustand';
 import type { KeptRun } from '../../../runtime/host/protocol.ts';
 import { attempt } from '../../../ui/state/actions.ts';
@@ -9,11 +9,11 @@ import { askRunStorage } from './run-storage.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 interface Runs {
-  /** Null: not asked for yet. */
+  /** Null until the first fetch. */
   readonly runs: readonly KeptRun[] | null;
-  /** When they were asked for, in milliseconds since 1970. */
+  /** Time of the last fetch, in ms since the Unix epoch. */
   readonly asked: number;
-  /** What is being done with one of them, by its id: it may take a while. */
+  /** ID of the run with an operation in progress. */
   readonly busy: string | null;
 }
 
@@ -35,7 +35,7 @@ async function withRun<T>({ id }: KeptRun, act: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Whether it was opened. The one before is kept. */
+/** Returns whether the run was opened. The previously open run stays in storage. */
 export const openRun = (run: KeptRun): Promise<boolean> => withRun(run, async () => (await openKept(run.id, run.title)).ok);
 
 export const renameRun = (run: KeptRun, title: string): Promise<null> =>
@@ -76,7 +76,7 @@ async function undoRemoval(run: KeptRun, records: readonly unknown[]): Promise<v
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
 }
 
-/** Downloads a run as a trace file, without opening it. Whether there is a file. */
+/** Downloads a run as a trace file without opening it. Returns whether the download started. */
 export const saveRun = (run: KeptRun): Promise<boolean> =>
   withRun(run, async () => {
     const file = await attempt('The run was not saved', () => engine.request('save-run', { run: run.id }));

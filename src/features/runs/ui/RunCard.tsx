@@ -1,4 +1,4 @@
-// One run in the list: a press opens it; its name can be changed in place.
+// An entry in the list of runs. Clicking opens the run, and its title can be edited in place.
 import { useState } from 'react';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { useOthers } from '../../../ui/state/others.ts';
@@ -11,7 +11,7 @@ import { describeUse, sayLength, sayWhen, titleOf } from './run-words.ts';
 
 interface RunCardProps {
   readonly run: KeptRun;
-  /** It is the one on the page. */
+  /** Whether this run is open in this tab. */
   readonly open: boolean;
   readonly onDelete: () => void;
 }

@@ -1,4 +1,4 @@
-// My runs: all that this browser keeps, the one used last first. A press opens one; the one before stays in the list.
+// "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
 import { Archive, ArchiveRestore, FolderClock, FolderOpen, Globe } from 'lucide-react';
 import { backUpEverything, useBackup } from '../state/backup.ts';
@@ -16,7 +16,7 @@ import { RunCard } from './RunCard.tsx';
 import { findRuns } from './run-words.ts';
 import './runs.css';
 
-/** So many are looked through with the eye. */
+/** The search field appears above this number of runs. */
 const FEW = 8;
 
 export function RunsDrawer() {
@@ -30,7 +30,7 @@ export function RunsDrawer() {
   useEffect(() => {
     if (ready && !busy) void lookAtRuns();
   }, [ready, busy, open?.id, open?.title]);
-  // What is known of the open one is newer than the list.
+  // The open run's live state is newer than its entry in the stored list.
   const runs = (kept ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
   const found = findRuns(runs, search);
   return (

@@ -1,4 +1,4 @@
-// What a card in the list of runs says: when it was last open, how long it is, what it takes.
+// Text for the cards in the list of runs: last use, length and storage size.
 import { formatSpan, plural } from '../../../base/words.ts';
 import type { KeptRun } from '../../../runtime/host/protocol.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
@@ -7,7 +7,7 @@ const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long' });
 const DAY_AND_YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
 const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
 
-/** `today, 14:05` · `yesterday, 9:30` · `3 December` · `3 December 2025`. */
+/** Formats a date relative to `now`: `today, 14:05`, `yesterday, 9:30`, `3 December` or `3 December 2025`. */
 export function sayDay(millis: number, now: number): string {
   const [then, today] = [new Date(millis), new Date(now)];
   const yesterday = new Date(now);
@@ -19,7 +19,7 @@ export function sayDay(millis: number, now: number): string {
 
 export const titleOf = ({ title }: Pick<KeptRun, 'title'>): string => (title === '' ? 'A run without a title' : title);
 
-/** When it was last open, and when it began. `open`: it is open now. */
+/** Describes when a run was last open and when it was created. `open` means that it is open at present. */
 export function sayWhen({ begun, used }: KeptRun, open: boolean, now: number): string {
   if (begun === 0) return 'Open it to see more.';
   const last = open ? 'Open now' : `Last open ${sayDay(used, now)}`;
@@ -37,7 +37,7 @@ export function describeUse({ touched, custom }: KeptRun): string {
   return custom === true ? 'Kept until you delete it' : 'Unmodified built-in world';
 }
 
-/** The runs whose titles have all the words. */
+/** Filters runs to those whose title contains every search word. */
 export function findRuns(runs: readonly KeptRun[], search: string): readonly KeptRun[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return runs.filter((run) => words.every((word) => titleOf(run).toLowerCase().includes(word)));

@@ -1,4 +1,4 @@
-// What is found where no check speaks: a seed that gets stuck, and one in which the engine fails, as traces that can be opened.
+// Tests search findings that are exported as traces instead of scenarios.
 import { describe, expect, it } from 'vitest';
 import { runSeed, SEARCH_DEFAULTS, type Outcome } from '../../../core/search/run-seed.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
@@ -9,7 +9,7 @@ const outcome: Outcome = runSeed(3, { ...SEARCH_DEFAULTS, maxEvents: 400 });
 
 describe('a seed that gets stuck', () => {
   const stuck: Outcome = { ...outcome, kind: 'stuck', why: 'a request stays unanswered' };
-  it('is told in a sentence, and opens as the run that it was, digests compared', async () => {
+  it('is described, and opens as a trace with matching digests', async () => {
     expect(describeFound(stuck)).toMatchObject({
       seed: 3,
       kind: 'stuck',
@@ -37,7 +37,7 @@ describe('a seed in which the engine fails', () => {
 });
 
 describe('a violation that cannot be written as a scenario', () => {
-  it('opens as a trace, and says why', () => {
+  it('opens as a trace and gives the reason', () => {
     const broken = runSeed(1, { ...SEARCH_DEFAULTS, switches: ['own-value'] });
     const { journal, violation } = broken;
     const header = { ...broken.header, disks: [[], [], [], [], []].slice(0, broken.header.config.nodes) };

@@ -1,5 +1,5 @@
-// What a search found, in words and sizes for the page, and as something that can be opened: the scenario of the smaller history, or, where no
-// scenario can be written of it, a trace of the run as it was found.
+// Describes a search finding for the page and converts it to an openable form: a scenario of the minimized history or, if that cannot be
+// written, a trace of the original run.
 import type { Run } from '../../../core/history/run.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { foundTitle, toScenario } from '../../../core/scenario/write-scenario.ts';
@@ -9,7 +9,7 @@ import { onlyTitle } from '../../../core/history/about.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { FoundFrame, HistorySize, Playable } from './search-protocol.ts';
 
-/** Of a seed in which something was found. */
+/** Summarizes a seed that ended in a violation, failed or got stuck. */
 export function describeFound(o: Outcome): FoundFrame {
   const { seed, violation, header, journal } = o;
   if (violation !== null) return smallFrame({ header, journal, violation }, seed);
@@ -36,12 +36,12 @@ export function sizeOf({ header, journal, violation }: Found): HistorySize {
 }
 
 export interface ToPlay {
-  /** The smaller history as it is opened, events numbered as they will be seen; null where nothing was made smaller. */
+  /** The minimized history, with events numbered as they appear once opened. Null if there is none. */
   readonly small: FoundFrame | null;
   readonly play: Playable;
 }
 
-/** `small`: null where no check spoke. */
+/** `small` is the minimized history, or null if no invariant was violated. */
 export function toPlay(o: Outcome, small: Found | null): ToPlay {
   if (small === null) return { small: null, play: asTrace(o, `Seed ${o.seed}: ${o.kind}`, '') };
   const title = foundTitle(small, o.seed);
@@ -56,7 +56,7 @@ export function toPlay(o: Outcome, small: Found | null): ToPlay {
   };
 }
 
-// The run of the seed itself. One that failed is written one event longer, so that it fails again.
+// Writes the seed's original run as a trace. A failed run is written one event longer so that it fails again.
 function asTrace(o: Outcome, title: string, whyNot: string): Playable {
   const { header, journal, kind, violation } = o;
   const events = violation === null ? o.events : violation.event + 1;

@@ -1,4 +1,4 @@
-// The entry of the search's worker.
+// Entry point of the violation search worker.
 import { makeSearch } from './search.ts';
 import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
 

@@ -1,11 +1,11 @@
-// What the page and the worker that searches for a violation say to one another: one search at a time, told by what is said until `done`.
-// The page imports this file's types and nothing else of the worker.
+// Messages between the page and the violation search worker. One search runs at a time and ends with `done`. The page imports only the
+// types in this file from the worker.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { AnySwitch } from '../../../core/sim/switches.ts';
 
 export type ToSearch =
-  /** Looks through the seeds in order, up to the first in which something is found. `switchName`: in worlds without that rule; null: all on. */
+  /** Runs the seeds in order until one has a finding. `switchName` is the rule to disable, or null to keep all rules. */
   | {
       readonly type: 'search';
       readonly protocol: ProtocolName;
@@ -13,36 +13,39 @@ export type ToSearch =
       readonly first: number;
       readonly last: number;
     }
-  /** Enough: what has been counted, or the smallest found so far, is the result. */
+  /** Stops the search and returns the counts, or the smallest history, so far. */
   | { readonly type: 'stop' };
 
 export interface SearchProgress {
   readonly seeds: number;
   readonly events: number;
-  /** Faults, and other things done to the worlds. */
+  /** Number of faults and other inputs applied. */
   readonly inputs: number;
   readonly chosen: number;
-  /** Real time spent. */
+  /** Elapsed real time. */
   readonly millis: number;
-  /** Coverage marks, and how often each was reached, the seldom ones first. */
+  /** Coverage points and their hit counts, rarest first. */
   readonly marks: readonly (readonly [mark: string, count: number])[];
 }
 
-/** How long a found history is, and how large its world. */
+/** The length of a history and the size of its cluster. */
 export interface HistorySize {
-  /** Up to the violation, and with it. */
+  /** Events up to and including the violation. */
   readonly events: number;
   readonly inputs: number;
   readonly nodes: number;
   readonly clients: number;
 }
 
-/** What was found in a seed. */
+/** A problem that the search found in one seed. */
 export interface FoundFrame {
   readonly seed: number;
-  /** violation: a check spoke. stuck: requests stay unanswered in a calm world. failed: the engine came to a state that its rules exclude. */
+  /**
+   * `violation`: an invariant check failed. `stuck`: requests stay unanswered without faults. `failed`: the engine reached an impossible
+   * state.
+   */
   readonly kind: 'violation' | 'stuck' | 'failed';
-  /** `I4`; '' where no check spoke. */
+  /** ID of the violated invariant, such as `I4`, or '' if there is none. */
   readonly invariant: string;
   readonly says: string;
   readonly facts: readonly string[];
@@ -50,32 +53,32 @@ export interface FoundFrame {
   readonly size: HistorySize;
 }
 
-/** What can be opened: a scenario, or, where none can be written of it, a trace. */
+/** A finding in a form that the page can open: a scenario or, if none can be written, a trace. */
 export interface Playable {
   readonly title: string;
   readonly scenario: string | null;
   readonly trace: string | null;
-  /** Why there is no scenario; '' where there is one. */
+  /** Why no scenario could be written, or ''. */
   readonly whyNot: string;
-  /** The virtual time at which the scenario ends, which is that of the violation; null: a trace opens at its end. */
+  /** Virtual time of the violation, where the scenario ends. Null for a trace, which opens at its end. */
   readonly at: Micros | null;
-  /** The run stops there by itself; otherwise only the whole history of the clients shows it (I10), or that nothing goes on. */
+  /** True if the run stops at the finding. False if it is stuck, or only the full client history shows the problem (I10). */
   readonly stops: boolean;
 }
 
 export interface SearchResult {
-  /** It was ended before all seeds were run or the history was as small as can be. */
+  /** True if the search was stopped before all seeds ran or shrinking finished. */
   readonly stopped: boolean;
   readonly progress: SearchProgress;
   readonly found: FoundFrame | null;
-  /** The same, made smaller; null where there was nothing to make smaller. */
+  /** The finding after shrinking, or null if there was nothing to shrink. */
   readonly small: FoundFrame | null;
   readonly play: Playable | null;
 }
 
 export type FromSearch =
   | { readonly type: 'progress'; readonly progress: SearchProgress }
-  /** Found; it is made smaller from now on. */
+  /** A problem was found. Shrinking starts next. */
   | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: FoundFrame }
   | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: HistorySize }
   | { readonly type: 'done'; readonly result: SearchResult }

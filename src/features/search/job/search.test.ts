@@ -1,12 +1,11 @@
-// The search for a violation as the page meets it: progress, what was found, the smaller history as a scenario that gives it again; stopped,
-// refused, and nothing found.
+// Tests the violation search through the worker's message interface.
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { MARKS } from '../../../core/search/coverage.ts';
 import type { FromSearch, SearchResult, ToSearch } from './search-protocol.ts';
 import { makeSearch } from './search.ts';
 
-/** A page that searches: every look at the clock is so many ms later. */
+/** Test client for the search worker. The fake clock advances 50 ms on each read. */
 class Searcher {
   readonly said: FromSearch[] = [];
   private clock = 0;
@@ -39,8 +38,8 @@ class Searcher {
   }
 }
 
-describe('a search in a world without a rule', () => {
-  it('finds a violation, makes it smaller, and gives a scenario that ends in it; twice the same', { tags: ['slow'] }, async () => {
+describe('a search with one rule disabled', () => {
+  it('deterministically finds a violation, shrinks it and returns a scenario that reproduces it', { tags: ['slow'] }, async () => {
     const results: SearchResult[] = [];
     for (let n = 0; n < 2; n++) {
       const page = new Searcher();
@@ -61,7 +60,7 @@ describe('a search in a world without a rule', () => {
     expect(opened.ok && opened.value.header.config.switches).toEqual(['promise-before-sync']);
   });
 
-  it('stopped while it makes it smaller, gives the smallest so far', async () => {
+  it('returns the smallest history so far when stopped during shrinking', async () => {
     const page = new Searcher();
     page.onSaid = (m) => m.type === 'smaller' && page.send({ type: 'stop' });
     const { stopped, found, small, play } = await page.ask('promise-before-sync', 1, 50);
@@ -72,8 +71,8 @@ describe('a search in a world without a rule', () => {
   });
 });
 
-describe('a search with every rule on', () => {
-  it('finds nothing, and says what it has looked through', async () => {
+describe('a search with all rules enabled', () => {
+  it('finds nothing and reports its coverage', async () => {
     const page = new Searcher();
     const { stopped, found, play, progress } = await page.ask(null, 3, 10);
     expect({ stopped, found, play }).toEqual({ stopped: false, found: null, play: null });
@@ -85,7 +84,7 @@ describe('a search with every rule on', () => {
     expect(page.said.filter((m) => m.type === 'progress').length).toBeGreaterThan(1);
   });
 
-  it('can be stopped, and says after how many seeds', async () => {
+  it('can be stopped, and reports the number of seeds run', async () => {
     const page = new Searcher();
     page.onSaid = (m) => m.type === 'progress' && page.send({ type: 'stop' });
     const { stopped, progress } = await page.ask(null, 1, 10_000);
@@ -94,8 +93,8 @@ describe('a search with every rule on', () => {
   });
 });
 
-describe('what is not understood', () => {
-  it('is refused with a sentence', () => {
+describe('invalid requests', () => {
+  it('rejects them with an error message', () => {
     const page = new Searcher();
     page.send({ type: 'search', protocol: 'multi-paxos', switchName: 'no-such-rule', first: 1, last: 2 });
     page.send({ type: 'search', protocol: 'multi-paxos', switchName: null, first: 9, last: 2 });
@@ -108,7 +107,7 @@ describe('what is not understood', () => {
     expect(errors.every((e) => /expected/i.test(e) && e.endsWith('.'))).toBe(true);
   });
 
-  it('is a second search while one is under way', async () => {
+  it('rejects a second search while one is running', async () => {
     const page = new Searcher();
     page.send({ type: 'search', protocol: 'multi-paxos', switchName: null, first: 1, last: 5 });
     page.send({ type: 'search', protocol: 'multi-paxos', switchName: null, first: 1, last: 5 });

@@ -1,5 +1,5 @@
-// The search for a violation, in pieces: seed after seed up to the first in which something is found, then attempt after attempt to make it
-// smaller, hearing "stop" in between. What it finds follows from the seeds alone; the clock decides only how often it tells how far it is.
+// Runs seeds until one has a finding, then shrinks it. Works in time slices so that a stop request can be handled. Results depend only on
+// the seeds; the clock only throttles progress reports.
 import * as v from 'valibot';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { runSeed, SEARCH_DEFAULTS, type Outcome } from '../../../core/search/run-seed.ts';
@@ -12,10 +12,9 @@ import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import type { FromSearch, SearchProgress, ToSearch } from './search-protocol.ts';
 import type { Beside, BesideDeps } from '../../../runtime/jobs/serve-beside.ts';
 
-/** The most that one search may be asked for, and the highest seed. */
+/** Maximum number of seeds in one search. */
 const MOST_SEEDS = 1_000_000;
 const HIGHEST_SEED = 4_294_967_295;
-/** How often it tells how far it is. */
 const TELL_EVERY_MILLIS = 120;
 
 const seed = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(HIGHEST_SEED));
@@ -57,7 +56,7 @@ export function makeSearch(deps: BesideDeps<FromSearch>): Beside {
   };
 }
 
-/** One search, used once. */
+/** A single search. Not reusable. */
 class Search {
   private readonly deps: BesideDeps<FromSearch>;
   private readonly protocol: ProtocolName;
@@ -104,7 +103,7 @@ class Search {
     }
   }
 
-  // Null where no check spoke: there is no violation to keep.
+  // Shrinks the history. Returns null if there is no violation to preserve.
   private async makeSmaller({ header, journal, violation }: Outcome): Promise<Found | null> {
     if (violation === null) return null;
     const slice = new SerialQueue(this.deps).slice();

@@ -1,4 +1,3 @@
-// The page's end of the search: what its worker says becomes what is shown; stopped, failed, silent, and told to whoever is elsewhere.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { FromSearch, SearchProgress, SearchResult, ToSearch } from '../job/search-protocol.ts';
 import { useChoices } from '../../../ui/state/choices.ts';
@@ -38,8 +37,8 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-describe('a search', () => {
-  it('asks its worker, shows how far it is, and ends with its worker', () => {
+describe('search', () => {
+  it('posts the request, reports progress, and terminates the worker when done', () => {
     changeAsk({ switchName: null, first: 5, last: 9 });
     const worker = begin();
     expect(worker.heard).toEqual([{ type: 'search', protocol: 'multi-paxos', switchName: null, first: 5, last: 9 }]);
@@ -52,14 +51,14 @@ describe('a search', () => {
     expect(useRunState.getState().notices).toEqual([]);
   });
 
-  it('keeps protocol and rule together', () => {
+  it('keeps the protocol and the rule switch consistent', () => {
     changeAsk({ protocol: 'raft' });
     expect(useSearch.getState().ask).toMatchObject({ protocol: 'raft', switchName: 'vote-twice' });
     changeAsk({ switchName: 'amnesia' });
     expect(useSearch.getState().ask).toMatchObject({ protocol: 'multi-paxos', switchName: 'amnesia' });
   });
 
-  it('is told to stop, and says so until it has', () => {
+  it('stays in the stopping state until the worker finishes', () => {
     const worker = begin();
     stopSearch();
     expect(worker.heard.at(-1)).toEqual({ type: 'stop' });
@@ -68,7 +67,7 @@ describe('a search', () => {
     expect(useSearch.getState()).toMatchObject({ stage: 'done', stopping: false });
   });
 
-  it('takes the place of the one before, which is not heard any more', () => {
+  it('replaces the previous search and ignores its messages', () => {
     const first = begin();
     const second = begin();
     expect(first.ended).toBe(true);
@@ -78,7 +77,7 @@ describe('a search', () => {
     expect(useSearch.getState().stage).toBe('done');
   });
 
-  it('that ends while another drawer is open is told in a notice', () => {
+  it('shows a notice if it finishes while another drawer is open', () => {
     useChoices.setState({ drawer: 'disks' });
     begin().say({ type: 'done', result: NOTHING });
     const [notice] = useRunState.getState().notices;
@@ -88,8 +87,8 @@ describe('a search', () => {
   });
 });
 
-describe('a search that fails', () => {
-  it('says why: refused, an error in its worker, no worker at all, silence', () => {
+describe('failed search', () => {
+  it('reports a rejected request, a worker error, a blocked worker and a timeout', () => {
     begin().say({ type: 'refused', error: 'The search: found nothing; expected a seed.' });
     expect(useSearch.getState()).toMatchObject({ stage: 'failed', error: 'The search: found nothing; expected a seed.' });
     const worker = begin();

@@ -1,5 +1,4 @@
-// The search for a violation, as the page keeps it: what is asked, how far it is, what came out. It has a worker of its own, which is started for
-// each search and ended with it; closing the drawer leaves it at work. Loaded with the drawer.
+// State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
@@ -10,10 +9,10 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { SideJob } from '../../../ui/state/side-job.ts';
 import { makeSearchWorker } from '../../../ui/state/side-workers.ts';
 
-/** What is to be searched. */
+/** Protocol, rule switch and seed range to search. */
 export interface Ask {
   readonly protocol: ProtocolName;
-  /** Null: every rule is on. */
+  /** Rule to disable, or null to keep all rules enabled. */
   readonly switchName: AnySwitch | null;
   readonly first: number;
   readonly last: number;
@@ -22,15 +21,15 @@ export interface Ask {
 export interface SearchState {
   readonly ask: Ask;
   readonly stage: 'idle' | 'seeds' | 'smaller' | 'done' | 'failed';
-  /** What is being searched, or was. */
+  /** Request of the current or most recent search. */
   readonly asked: Ask | null;
   readonly progress: SearchProgress | null;
   readonly found: FoundFrame | null;
   readonly smaller: { readonly attempts: number; readonly most: number; readonly size: HistorySize } | null;
   readonly result: SearchResult | null;
-  /** Why it failed, a sentence. */
+  /** Error message if the search failed. */
   readonly error: string;
-  /** It has been told to stop, and has not yet. */
+  /** True from a stop request until the worker finishes. */
   readonly stopping: boolean;
 }
 
@@ -46,7 +45,7 @@ const IDLE: Omit<SearchState, 'ask'> = {
 };
 
 export const FIRST_ASK: Ask = { protocol: 'multi-paxos', switchName: 'promise-before-sync', first: 1, last: 500 };
-/** As the search's worker takes them. */
+/** Seed limits enforced by the search worker. */
 export const HIGHEST_SEED = 4_294_967_295;
 export const MOST_SEEDS = 1_000_000;
 
@@ -54,7 +53,10 @@ export const useSearch = create<SearchState>()(() => ({ ask: FIRST_ASK, ...IDLE 
 
 export const isSearching = (s: Pick<SearchState, 'stage'>): boolean => s.stage === 'seeds' || s.stage === 'smaller';
 
-/** Protocol and rule always fit: a rule of another protocol brings that protocol, and another protocol brings its first rule. */
+/**
+ * Updates the request and keeps it consistent: selecting a rule switches to its protocol, and selecting a protocol switches to its first
+ * rule if needed.
+ */
 export function changeAsk(change: Partial<Ask>): void {
   const ask = { ...useSearch.getState().ask, ...change };
   const fits = (protocol: ProtocolName): boolean => ask.switchName === null || switchesOf(protocol).includes(ask.switchName);
@@ -65,26 +67,26 @@ export function changeAsk(change: Partial<Ask>): void {
   useSearch.setState({ ask });
 }
 
-// The search offers the protocol of the run that is open.
+// The search defaults to the protocol of the open run.
 function followRun(protocol: ProtocolName | undefined, before?: ProtocolName): void {
   if (protocol !== undefined && protocol !== before && !isSearching(useSearch.getState())) changeAsk({ protocol });
 }
 followRun(useRunState.getState().frame?.config.protocol);
 useRunState.subscribe((now, before) => followRun(now.frame?.config.protocol, before.frame?.config.protocol));
 
-/** Seconds without a word: then the worker is taken for dead. */
+/** The worker is considered dead after this many seconds without a message. */
 const PATIENCE = 40;
 
 const job = new SideJob<ToSearch, FromSearch>(hear, fail, PATIENCE);
 
-/** Begins the search that is asked for; one that is under way ends. */
+/** Starts a search with the current request and cancels any search in progress. */
 export function startSearch(make = makeSearchWorker): void {
   const { ask } = useSearch.getState();
   useSearch.setState({ ...IDLE, asked: ask, stage: 'seeds' });
   job.begin(make, { type: 'search', ...ask });
 }
 
-/** Enough: the result is what has been counted, or the smallest found so far. */
+/** Stops the search early. The result has the counts so far, or the smallest counterexample so far. */
 export function stopSearch(): void {
   if (!job.isRunning) return;
   useSearch.setState({ stopping: true });
@@ -130,11 +132,11 @@ function tellWhoeverIsElsewhere({ found, small }: SearchResult): void {
   });
 }
 
-/** Real time to watch before the violation comes, at the speed chosen. */
+/** Real seconds of playback before the violation, at the selected speed. */
 const WATCH_SECONDS = 3;
 const MICROS_PER_SECOND = 1_000_000;
 
-/** Opens what was found, and plays it from a little before the violation, or from the start. */
+/** Opens the counterexample and plays it from shortly before the violation, or from the start. */
 export async function playFound(from: 'before' | 'start'): Promise<Opened> {
   const play = useSearch.getState().result?.play ?? null;
   if (play === null) return { ok: false, error: 'Nothing was found.' };
@@ -143,7 +145,7 @@ export async function playFound(from: 'before' | 'start'): Promise<Opened> {
   return openBefore(play.title, play.scenario, from === 'start' ? 0 : Math.max(0, Math.floor((play.at ?? 0) - lead)));
 }
 
-/** The scenario, or where there is none the trace, as a file. */
+/** Downloads the counterexample as a scenario, or as a trace if it has no scenario. */
 export function saveFound(): void {
   const { result } = useSearch.getState();
   const { play, found } = result ?? {};
@@ -164,7 +166,7 @@ export async function copyFound(): Promise<void> {
       text: 'Pasted into a file, it is run by npm run synod -- run FILE.',
     });
   } catch {
-    // No permission, or a page that was not served safely.
+    // Permission was denied, or the page is not in a secure context.
     showNotice({
       id: 'copied',
       tone: 'error',

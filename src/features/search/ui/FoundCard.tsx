@@ -1,4 +1,4 @@
-// What a search came to: the violation with its two facts, how much smaller it was made, and what can be done with it; or that nothing was found.
+// Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { changeAsk, copyFound, HIGHEST_SEED, playFound, saveFound, startSearch, type Ask } from '../state/search.ts';
@@ -13,7 +13,7 @@ export function FoundCard({ result }: { readonly result: SearchResult }) {
   const shown = result.small ?? found;
   const card = useRef<HTMLElement>(null);
   useEffect(() => {
-    // In braces: some browsers return a promise here, which React would take for the way to clean up.
+    // Keep the braces: some browsers return a promise here, which React would treat as a cleanup function.
     card.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
@@ -114,7 +114,7 @@ function Acts({ play, found }: { readonly play: Playable; readonly found: FoundF
   );
 }
 
-/** What must be known before it is opened; '' mostly. */
+/** A caveat to show before the result is opened. Usually ''. */
 function note({ stops, scenario, whyNot }: Playable, { kind }: FoundFrame): string {
   if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
   if (kind === 'failed') return 'The engine halts there, and says why.';

@@ -1,4 +1,4 @@
-// How far a search is: seeds, events, faults, the corners of the rules that it came to; and, once something is found, how small it is by now.
+// Number of least-reached coverage points to list.
 import { useEffect, useRef } from 'react';
 import { termsOf } from '../../../core/sim/terms.ts';
 import { isSearching, type SearchState } from '../state/search.ts';
@@ -13,7 +13,7 @@ export function Progress({ search, progress }: { readonly search: SearchState; r
   const { asked, stage, found, smaller } = search;
   const total = asked!.last - asked!.first + 1;
   const top = useRef<HTMLDivElement>(null);
-  // It begins below the form, which may fill a small drawer.
+  // Scroll into view, since the form above can fill a small drawer.
   useEffect(() => {
     if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
   }, [stage]);
@@ -64,7 +64,7 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
   );
 }
 
-/** A corner that was never reached says that the search proves nothing about it. */
+/** Coverage of the rules' corner cases. The search proves nothing about a case that it never reached. */
 function Corners({ progress }: { readonly progress: SearchProgress }) {
   const { reached, seldom } = coverageOf(progress, SELDOM);
   return (

@@ -1,4 +1,4 @@
-// Find a violation: what to look for, how far the search is, and what it found, to be played. The search itself is a worker's (features/search/state/search.ts).
+// "Find a violation" drawer: the search form, progress and result. The search runs in a worker (features/search/state/search.ts).
 import { useSearch } from '../state/search.ts';
 import { FoundCard, Nothing } from './FoundCard.tsx';
 import { Progress } from './Progress.tsx';

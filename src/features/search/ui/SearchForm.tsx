@@ -1,4 +1,4 @@
-// What to look for: a protocol, a rule to turn off, or none, and a range of seeds; begin and stop.
+// Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
 import { SHIPPED } from '../../../protocols/paxos/algorithm/shipped.ts';
@@ -25,7 +25,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
   const [first, setFirst] = useState(String(ask.first));
   const [last, setLast] = useState(String(ask.last));
   const [shown, setShown] = useState(ask);
-  // Another range from outside takes the place of what stands in the fields.
+  // Overwrite the fields when the range is changed from outside the form.
   if (shown.first !== ask.first || shown.last !== ask.last) {
     setShown(ask);
     setFirst(String(ask.first));
@@ -116,7 +116,7 @@ function About({ ask: { protocol, switchName } }: { readonly ask: Ask }) {
   );
 }
 
-/** What does not fit, by field. */
+/** Returns an error message for each field, or '' where the field is valid. */
 function refuse(first: string, last: string): { readonly first: string; readonly last: string; readonly any: boolean } {
   const one = refuseNumber(first, 1, HIGHEST_SEED, '');
   const two = refuseNumber(last, 1, HIGHEST_SEED, '');

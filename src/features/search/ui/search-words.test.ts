@@ -18,24 +18,24 @@ const progress: SearchProgress = {
 const size = { events: 497, inputs: 56, nodes: 3, clients: 3 };
 const found: FoundFrame = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
 
-describe('the search in words', () => {
-  it('says how far it looked, and that it was stopped', () => {
+describe('search descriptions', () => {
+  it('reports how much was searched, and whether the search was stopped', () => {
     expect(sayNothing(progress, false)).toBe('No check failed in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
     expect(sayNothing({ ...progress, seeds: 1 }, true)).toMatch(/^No check failed in 1 seed: .* The search was stopped there\.$/);
     expect(sayRate(progress)).toBe('170,000 a second');
     expect(sayRate({ ...progress, millis: 10 })).toBe('');
   });
-  it('says what was found, and its size before and after', () => {
+  it('reports the violation and its size before and after minimization', () => {
     expect(sayFound(found)).toBe('I9 does not hold in seed 1,234.');
     expect(sayFound({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
     expect(sizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
     expect(sizeRows(size, null)[0]).toEqual(['Events', '497', '']);
   });
-  it('says which corners were reached, the seldom ones first', () => {
+  it('reports coverage, rarest cases first', () => {
     expect(coverageOf(progress, 2)).toEqual({ reached: 2, seldom: progress.marks.slice(0, 2) });
     expect([0, 1, 4000].map(sayTimes)).toEqual(['never', 'once', '4,000 times']);
   });
-  it('says the stage to whoever does not see it, and the same search from the command line', () => {
+  it('describes the stage for screen readers, and gives the equivalent CLI command', () => {
     const state = useSearch.getState();
     expect(sayStage(state)).toBe('');
     expect(sayStage({ ...state, stage: 'smaller', found })).toBe('I9 does not hold in seed 1,234. It is being made smaller.');

@@ -1,10 +1,10 @@
-// The search in words: how far it is, what it came to, what was found. Sentences and figures only.
+// Text that describes the progress and result of a violation search.
 import { plural } from '../../../base/words.ts';
 import type { Ask, SearchState } from '../state/search.ts';
 import type { FoundFrame, HistorySize, SearchProgress } from '../job/search-protocol.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 
-/** What is said to whoever does not see the bar: changes only with the stage. */
+/** Status text for screen readers. Changes only when the stage does. */
 export function sayStage({ stage, found, result, error, stopping }: SearchState): string {
   if (stage === 'idle') return '';
   if (stage === 'failed') return `The search failed: ${error}`;
@@ -19,13 +19,13 @@ export function sayFound({ kind, invariant, seed }: FoundFrame): string {
   return kind === 'stuck' ? `Seed ${formatCount(seed)} gets stuck.` : `The engine fails in seed ${formatCount(seed)}.`;
 }
 
-/** Honest about how far it looked. */
+/** Reports exactly how much was searched without finding a violation. */
 export function sayNothing({ seeds, events, inputs }: SearchProgress, stopped: boolean): string {
   const looked = `No check failed in ${plural(seeds, 'seed')}: ${plural(events, 'event')}, ${plural(inputs, 'fault or other input', 'faults and other inputs')}.`;
   return stopped ? `${looked} The search was stopped there.` : looked;
 }
 
-/** What that is worth. */
+/** Explains what an empty search result does and does not prove. */
 export const sayNext = ({ switchName }: Ask, stopped: boolean): string =>
   stopped
     ? 'What lies beyond has not been looked at.'
@@ -33,12 +33,12 @@ export const sayNext = ({ switchName }: Ask, stopped: boolean): string =>
       ? 'That is what should be. It proves nothing about other seeds.'
       : 'The absence of this rule shows seldom: other seeds may come to it.';
 
-/** Events a second of real time; '' before there is one. */
+/** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
 export function sayRate({ events, millis }: SearchProgress): string {
   return millis < 200 ? '' : `${formatCount(Math.round((events * 1000) / millis / 100) * 100)} a second`;
 }
 
-/** How many marks were reached, and the seldom ones: those never reached first. */
+/** Counts the coverage points reached and lists up to `limit` of the rarest, unreached ones first. */
 export function coverageOf(
   { marks }: SearchProgress,
   most: number,
@@ -48,7 +48,7 @@ export function coverageOf(
 
 export const sayTimes = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatCount(n)} times`);
 
-/** The sizes side by side: name, before, after; `after` null where nothing was made smaller. */
+/** Rows of name, original size and minimized size. Pass null for `after` if nothing was minimized. */
 export function sizeRows(before: HistorySize, after: HistorySize | null): readonly (readonly [string, string, string])[] {
   const row = (name: string, of: keyof HistorySize): readonly [string, string, string] => [
     name,
@@ -61,6 +61,6 @@ export function sizeRows(before: HistorySize, after: HistorySize | null): readon
 export const saySize = ({ events, inputs, nodes, clients }: HistorySize): string =>
   `${plural(events, 'event')}, ${plural(inputs, 'input')}, ${plural(nodes, 'node')}, ${plural(clients, 'client')}`;
 
-/** The same search from the command line. */
+/** The CLI command that runs the same search. */
 export const commandOf = ({ protocol, switchName, first, last }: Ask): string =>
   `npm run fuzz --${protocol === 'multi-paxos' ? '' : ` --protocol ${protocol}`} --seeds ${first}..${last}${switchName === null ? '' : ` --switch ${switchName}`} --minimize`;

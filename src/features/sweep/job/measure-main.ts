@@ -1,4 +1,4 @@
-// The entry of the worker that measures.
+// Entry point of the measurement worker.
 import { makeMeasure } from './measure.ts';
 import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
 

@@ -1,5 +1,5 @@
-// What the page and the worker that measures say to one another: a sweep, told value by value until `done`, or a comparison of protocols.
-// To end one that is under way, the page ends the worker. The page imports this file's types and nothing else of the worker.
+// Messages between the page and the measurement worker, which runs a sweep (one result per value, then `done`) or a protocol comparison.
+// The page cancels by terminating the worker, and imports only the types in this file from it.
 import type { Result } from '../../../base/result.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { Comparison, Report } from '../../compare/model/comparison.ts';
@@ -8,11 +8,11 @@ import type { Sweep, SweepPoint } from '../model/sweep.ts';
 export type ToMeasure = Sweep | Comparison;
 
 export type FromMeasure =
-  /** Of the value at hand, the virtual time reached, and to which it goes. */
+  /** Virtual time reached for the current value, and the time at which its run ends. */
   | { readonly type: 'progress'; readonly value: SweepPoint['value']; readonly at: Micros; readonly end: Micros }
   | { readonly type: 'point'; readonly point: SweepPoint }
   | { readonly type: 'done' }
-  /** Of a comparison: how many runs are finished, and at last its report. */
+  /** Number of finished runs in a comparison. A `report` message follows the last one. */
   | { readonly type: 'runs'; readonly runs: number }
   | { readonly type: 'report'; readonly report: Result<Report> }
   | { readonly type: 'refused'; readonly error: string };

@@ -1,4 +1,4 @@
-// The measuring, as the page meets it: value by value, the same as measured without a worker; what does not fit is refused.
+// Tests the measurement worker through its message interface.
 import { describe, expect, it } from 'vitest';
 import { printDigest } from '../../../base/digest.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -16,7 +16,7 @@ const SWEEP: Sweep = {
   spanMicros: 1_000_000,
 };
 
-/** Every look at the clock is so many ms later. */
+/** Collects the worker's messages. The fake clock advances 50 ms on each read. */
 async function said(message: unknown): Promise<readonly FromMeasure[]> {
   const all: FromMeasure[] = [];
   let clock = 0;
@@ -25,7 +25,7 @@ async function said(message: unknown): Promise<readonly FromMeasure[]> {
 }
 
 describe('a sweep', () => {
-  it('is told value by value, and is what the engine gives', async () => {
+  it('reports one point per value, equal to a direct measurement', async () => {
     const all = await said(SWEEP);
     const points = all.flatMap((m) => (m.type === 'point' ? [m.point] : []));
     expect(points.map((p) => p.value)).toEqual([30_000, 200_000]);
@@ -41,7 +41,7 @@ describe('a sweep', () => {
     expect(all.at(-1)).toEqual({ type: 'done' });
   });
 
-  it('that does not fit is refused with a sentence', async () => {
+  it('rejects an invalid request with an error message', async () => {
     for (const wrong of [
       null,
       { ...SWEEP, field: 'seed' },
@@ -57,8 +57,8 @@ describe('a sweep', () => {
   });
 });
 
-describe('the world of a value', () => {
-  it('opens where measuring began, and goes on as it was measured', async () => {
+describe('the run for one sweep value', () => {
+  it('opens where measurement began and continues identically', async () => {
     const page = await Page.open();
     const config = { ...SWEEP.base, electionTimeoutMicros: 30_000 };
     await page.ask('open-config', { title: 'Churn', config, at: 500_000 });

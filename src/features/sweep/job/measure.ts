@@ -1,5 +1,4 @@
-// A sweep or a comparison, measured in pieces. The figures follow from what is asked alone; the clock decides only how often it tells
-// how far it is.
+// Runs a sweep or protocol comparison in time slices. Results depend only on the request; the clock only throttles progress reports.
 import * as v from 'valibot';
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import { compare } from '../../compare/model/compare.ts';
@@ -11,7 +10,6 @@ import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import type { FromMeasure } from './measure-protocol.ts';
 import type { Beside, BesideDeps } from '../../../runtime/jobs/serve-beside.ts';
 
-/** How often it tells how far it is. */
 const TELL_EVERY_MILLIS = 120;
 
 const within = ({ min, max }: { readonly min: number; readonly max: number }) =>
@@ -37,7 +35,7 @@ export const makeMeasure = (deps: BesideDeps<FromMeasure>): Beside => ({
   receive: (message) => void measure(deps, message).catch(deps.failed),
 });
 
-/** Measures what is asked, whatever it is. Resolves when everything is said; rejects on a bug. */
+/** Validates and runs a measurement request, and posts the results. Rejects only on an internal error. */
 export async function measure(deps: Omit<BesideDeps<FromMeasure>, 'failed'>, message: unknown): Promise<void> {
   if (typeof message === 'object' && message !== null && 'topic' in message) return measureComparison(deps, message);
   const sweep = checkSweep(message);

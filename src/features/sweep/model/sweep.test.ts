@@ -1,4 +1,3 @@
-// Sweeps of the real engine: the same twice, beside the model where that speaks, and what the stories say of churn and of unsafe policies.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
 import { FIELDS } from '../../../core/sim/fields.ts';
@@ -23,7 +22,7 @@ function measured(of: Sweep, value: SettingValue): SweepPoint {
 }
 
 describe('one value of a sweep', () => {
-  test('is the same twice, and is the world that its configuration gives', () => {
+  test('is deterministic and matches a world built from the same configuration', () => {
     const of = sweep('syncMicros', BUSY, 1_000_000);
     const point = measured(of, 5_000);
     expect(measured(of, 5_000)).toEqual(point);
@@ -33,11 +32,11 @@ describe('one value of a sweep', () => {
     expect(world.now).toBeLessThanOrEqual(point.warmUpMicros + point.spanMicros);
   });
 
-  test('waits for three election time-outs before it measures', () => {
+  test('warms up for three election timeouts before measuring', () => {
     expect(measured(sweep('electionTimeoutMicros', {}, 500_000), 800_000)).toMatchObject({ warmUpMicros: 2_400_000, elections: 0 });
   });
 
-  test('has no figures where nothing was answered', () => {
+  test('reports null metrics when no command was answered', () => {
     const { perSecond, p50Micros, phase1, phase2, phase1Share } = measured(sweep('clients', {}, 500_000), 0);
     expect({ perSecond, p50Micros, phase1, phase2, phase1Share }).toEqual({
       perSecond: 0,
@@ -48,14 +47,14 @@ describe('one value of a sweep', () => {
     });
   });
 
-  test('lets α follow a window that is larger', () => {
+  test('raises α to match a larger window', () => {
     expect(configAt(DEFAULT_CONFIG, 'window', 32)).toMatchObject({ window: 32, alpha: 32 });
     expect(configAt(DEFAULT_CONFIG, 'window', 2)).toMatchObject({ window: 2, alpha: 8 });
   });
 });
 
 describe('a sweep', () => {
-  test('of time-outs shows churn: throughput falls, a command costs as in Basic Paxos or more, and Phase 1 half of it', () => {
+  test('of timeouts shows leader churn: lower throughput, at least Basic Paxos message cost, and a large Phase 1 share', () => {
     const of = sweep('electionTimeoutMicros', { preVote: false });
     const [short, long] = [measured(of, 30_000), measured(of, 200_000)];
     expect(long.elections).toBe(0);
@@ -67,7 +66,7 @@ describe('a sweep', () => {
     expect(short.phase1Share).toBeGreaterThan(0.35);
   });
 
-  test('of nodes costs 2(n − 1) messages, as the model says', () => {
+  test('of nodes costs 2(n − 1) messages, as the model predicts', () => {
     for (const nodes of [3, 5, 7]) {
       const { phase2, model } = measured(sweep('nodes', BUSY, 2_000_000), nodes);
       expect(phase2).toBeCloseTo(2 * (nodes - 1), 0);
@@ -75,7 +74,7 @@ describe('a sweep', () => {
     }
   });
 
-  test('of sync policies says what a crash would take back', () => {
+  test('of sync policies reports the commands that a crash would lose', () => {
     const of = sweep('syncPolicy', { ...BUSY, syncMicros: 8_000, delayMicros: 1_000, jitterMicros: 0 }, 500_000);
     const [each, group, early] = [measured(of, 'each'), measured(of, 'group'), measured(of, 'early')];
     expect(group.perSecond).toBeGreaterThan(2 * each.perSecond);
@@ -85,8 +84,8 @@ describe('a sweep', () => {
   });
 });
 
-describe('what can be varied', () => {
-  test('has usual values that fit, for the default world and for a slow one', () => {
+describe('sweepable fields', () => {
+  test('have valid default values for the default world and for a slow world', () => {
     for (const config of [DEFAULT_CONFIG, { ...DEFAULT_CONFIG, delayMicros: 400_000, electionTimeoutMicros: 4_000_000 }])
       for (const field of VARIED) {
         const values = usualValues(field, config);
@@ -96,7 +95,7 @@ describe('what can be varied', () => {
     for (const q of QUESTIONS) expect(VARIED).toContain(q.field);
   });
 
-  test('is sorted, each value once; what does not fit is refused in a sentence', () => {
+  test('sort and deduplicate their values, and reject invalid values with a message', () => {
     expect(checkValues('window', [8, 2, 8])).toEqual({ ok: true, value: [2, 8] });
     expect(checkValues('syncPolicy', ['group', 'each'])).toEqual({ ok: true, value: ['group', 'each'] });
     for (const values of [[], [0], [1.5], ['many'], Array.from({ length: 17 }, (_, i) => i + 1)]) {

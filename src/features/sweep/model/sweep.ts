@@ -1,5 +1,5 @@
-// One configuration measured: a cluster of its own, begun with nothing, runs for a while that is left out, and then for the time that counts. And
-// the configurations of a sweep: the same but for one setting. Virtual time only, so the figures are the same on every machine. It changes no run.
+// Parameter sweep: measures configurations that differ in one setting. Each runs in a fresh cluster, with a warm-up before the measured
+// period. Only virtual time is used, so results are identical on every machine. Existing runs are not affected.
 import type { Micros } from '../../../base/units.ts';
 import type { Config, FieldName } from '../../../core/sim/config.ts';
 import type { AnyRecord } from '../../../core/sim/events.ts';
@@ -10,53 +10,52 @@ import { foresee, type Foreseen } from '../../../core/metrics/model.ts';
 
 export type SettingValue = number | string;
 
-/** Which setting is varied, on which configuration, and for how long each is measured. */
+/** A parameter sweep: the base configuration, the setting to vary, and the duration of each measurement. */
 export interface Sweep {
   readonly base: Config;
   readonly field: FieldName;
   readonly values: readonly SettingValue[];
-  /** Left out, at least: three election time-outs are waited for in any case. */
+  /** Minimum warm-up, excluded from the results. The actual warm-up is at least three election timeouts. */
   readonly warmUpMicros: Micros;
   readonly spanMicros: Micros;
 }
 
-/** What was measured of one value. Rates are of virtual time; null: nothing was answered. */
+/** Measurements for one value of the swept setting. Rates are per virtual second. Nullable metrics are null if no request was answered. */
 export interface SweepPoint {
   readonly value: SettingValue;
   readonly warmUpMicros: Micros;
-  /** Shorter than was asked for where so long a time would have had too many events. */
+  /** Measured duration. Shorter than requested if the event limit was reached. */
   readonly spanMicros: Micros;
-  /** Of the whole run, with the warm-up: the world that a person opens has the same. */
+  /** Event count including the warm-up. Opening this point as a run gives the same count and digest. */
   readonly events: number;
   readonly digest: number;
   readonly answered: number;
   readonly perSecond: number;
   readonly p50Micros: Micros | null;
   readonly p99Micros: Micros | null;
-  /** Messages between nodes for each command of the log, by phase. */
+  /** Inter-node messages per logged command, by phase. */
   readonly phase1: number | null;
   readonly phase2: number | null;
-  /** Heartbeats, leases, and what tells of chosen slots. */
+  /** Heartbeat, lease and catch-up messages per command. */
   readonly others: number | null;
-  /** Of the messages of both phases, those of Phase 1. 0 to 1. */
+  /** Phase 1 messages as a fraction (0 to 1) of Phase 1 and Phase 2 messages. */
   readonly phase1Share: number | null;
   readonly candidacies: number;
   readonly elections: number;
-  /** Records that one crash would have taken: the mean over nodes and over the moments looked at. */
+  /** Unsynced records that a node would lose in a crash, averaged over nodes and samples. */
   readonly unsynced: number;
-  /** Commands answered that a power failure would have taken, at the worst of these moments. */
+  /** Acknowledged commands that a power failure would lose, in the worst sample. */
   readonly gone: number;
   readonly model: Foreseen;
 }
 
-/** A world that has had so many events is not measured further: at 300,000 events a second that takes ten seconds. */
+/** Event limit for one sweep point: about ten seconds at 300,000 events per second. */
 export const MOST_EVENTS = 3_000_000;
-/** At how many moments of the measured time it is asked what a crash would cost. */
+/** Number of times the cost of a crash is sampled during the measured period. */
 const LOOKS = 20;
-/** Events between two yields. */
 const PIECE = 500;
 
-/** The configuration with that value. A window beyond α would not open: α follows (M3). */
+/** Returns `base` with one setting changed. A larger `window` also raises `alpha`, which would otherwise cap it (M3). */
 export function configAt(base: Config, field: FieldName, value: SettingValue): Config {
   const config = { ...base, [field]: value };
   return field === 'window' ? { ...config, alpha: Math.max(config.alpha, config.window) } : config;
@@ -64,7 +63,7 @@ export function configAt(base: Config, field: FieldName, value: SettingValue): C
 
 export const warmUpOf = (asked: Micros, { electionTimeoutMicros }: Config): Micros => Math.max(asked, 3 * electionTimeoutMicros);
 
-/** Yields the virtual time reached. */
+/** Measures one value of the swept setting. Yields the virtual time reached, for progress reporting. */
 export function* measureValue(sweep: Sweep, value: SettingValue): Generator<Micros, SweepPoint> {
   const config = configAt(sweep.base, sweep.field, value);
   const world = makeAnyWorld({ config });

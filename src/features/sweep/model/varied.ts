@@ -1,14 +1,12 @@
-// What can be varied in a sweep, over which values if nobody says others, and sweeps that are worth making: each answers one question. Data and its
-// bounds; words for a person are made of `fields.ts`.
+// Sweepable settings, their default values and bounds, and preset sweeps. Setting labels come from `fields.ts`.
 import { refuse, ok, type Result } from '../../../base/result.ts';
 import { checkField, type Config, type FieldName } from '../../../core/sim/config.ts';
 import { FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from './sweep.ts';
 import { longestDelay } from '../../../core/sim/regions.ts';
 
-/** Values of one sweep, at most. */
 export const MOST_VALUES = 16;
-/** Bounds of the times, in µs. */
+/** Allowed duration of the measured period, in microseconds. */
 export const SPAN_BOUNDS = { min: 100_000, max: 120_000_000 } as const;
 export const WARM_UP_BOUNDS = { min: 0, max: 60_000_000 } as const;
 
@@ -17,7 +15,7 @@ type Usual = readonly SettingValue[] | ((c: Config) => readonly SettingValue[]);
 const millis = (...values: readonly number[]): readonly number[] => values.map((v) => v * 1000);
 const percents = (...values: readonly number[]): readonly number[] => values.map((v) => v * 10_000);
 
-/** What an election time-out has to outlast: the time between two heartbeats, or a round trip with its sync. */
+/** Minimum workable election timeout: the heartbeat interval or a round trip plus a sync, whichever is longer. */
 const needed = (c: Config): number => Math.max(c.heartbeatMicros, 2 * (longestDelay(c) + c.jitterMicros) + c.syncMicros);
 
 const USUAL: Readonly<Partial<Record<FieldName, Usual>>> = {
@@ -45,7 +43,6 @@ const USUAL: Readonly<Partial<Record<FieldName, Usual>>> = {
   readPercent: [0, 20, 50, 80, 100],
 };
 
-/** The settings that can be varied. */
 export const VARIED = Object.keys(USUAL) as readonly FieldName[];
 
 export function usualValues(field: FieldName, config: Config): readonly SettingValue[] {
@@ -53,13 +50,13 @@ export function usualValues(field: FieldName, config: Config): readonly SettingV
   return typeof usual === 'function' ? usual(config) : usual;
 }
 
-/** So many per cent of `whole`, to two figures, within bounds; each once. */
+/** Returns the given percentages of `base`, rounded to two significant digits, clamped and deduplicated. */
 function parts(whole: number, percents: readonly number[], min: number, max: number): readonly number[] {
   const rounded = percents.map((p) => Math.min(max, Math.max(min, Number(((whole * p) / 100).toPrecision(2)))));
   return [...new Set(rounded)];
 }
 
-/** The values as a sweep takes them: each fits, once, numbers by size. Or the sentence that says why not. */
+/** Validates and deduplicates the values of a sweep, and sorts numeric values. */
 export function checkValues(field: FieldName, values: readonly unknown[]): Result<readonly SettingValue[]> {
   if (!VARIED.includes(field)) return refuse(`${field} cannot be varied; expected one of ${VARIED.join(', ')}.`);
   if (values.length === 0 || values.length > MOST_VALUES)
@@ -72,20 +69,20 @@ export function checkValues(field: FieldName, values: readonly unknown[]): Resul
   return ok(FIELDS[field].type === 'number' ? (each as number[]).sort((a, b) => a - b) : each);
 }
 
-/** Clients that keep the cluster busy, so that what it can do shows. */
+/** Client workload that saturates the cluster, to measure peak throughput. */
 export const BUSY: Partial<Config> = { clients: 16, thinkMicros: 0, load: 'closed' };
 
-/** A sweep that is worth making. */
+/** A predefined sweep that answers one performance question. */
 export interface Question {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
-  /** In a few words. */
+  /** Short subtitle. */
   readonly asks: string;
-  /** What it shows, a sentence. */
+  /** One-sentence description of the expected result. */
   readonly says: string;
   readonly field: FieldName;
   readonly busy: boolean;
-  /** Other settings of it, beside the run's. */
+  /** Settings that override the current run's configuration. */
   readonly also: Partial<Config>;
 }
 

@@ -1,4 +1,3 @@
-// The page's end of the measuring: what its worker says becomes what is shown; stopped, failed, and the sweep before kept in sight.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { SweepPoint } from '../model/sweep.ts';
@@ -43,13 +42,13 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-describe('what is asked', () => {
-  it('stands on the settings of the run, with usual values', () => {
+describe('sweep request', () => {
+  it("uses the run's settings and the default values", () => {
     const sweep = sweepOf(FIRST_ASK, { ...DEFAULT_CONFIG, nodes: 7, election: 'lazy' });
     expect(sweep.base).toMatchObject({ nodes: 7, election: 'eager', clients: 2 });
     expect(sweep.values.length).toBeGreaterThan(4);
   });
-  it('is replaced by a question, but for the times', () => {
+  it('is replaced by a preset question, except for the durations', () => {
     changeMeasure({ spanMicros: 3_000_000, values: [1] });
     askQuestion(QUESTIONS.find((q) => q.id === 'window')!);
     const sweep = sweepOf(useMeasuring.getState().ask, DEFAULT_CONFIG);
@@ -58,8 +57,8 @@ describe('what is asked', () => {
   });
 });
 
-describe('a sweep', () => {
-  it('asks its worker, takes its values as they come, and ends with it', () => {
+describe('sweep', () => {
+  it('posts the request, collects points as they arrive, and terminates the worker when done', () => {
     const worker = begin();
     expect(worker.heard).toEqual([sweepOf(FIRST_ASK, DEFAULT_CONFIG)]);
     worker.say({ type: 'progress', value: 20_000, at: 1, end: 2 });
@@ -73,7 +72,7 @@ describe('a sweep', () => {
     expect(useRunState.getState().notices).toEqual([]);
   });
 
-  it('that is stopped keeps what was measured, and is not heard any more', () => {
+  it('keeps its points when stopped and ignores later messages', () => {
     const worker = begin();
     worker.point(20_000);
     stopMeasure();
@@ -82,14 +81,14 @@ describe('a sweep', () => {
     expect(useMeasuring.getState()).toMatchObject({ stage: 'stopped', now: { points: [{ value: 20_000 }] } });
   });
 
-  it('stays in sight beside the next of the same setting, and of no other', () => {
+  it('keeps the previous result only if it varied the same setting', () => {
     const first = begin();
     first.point(20_000);
     first.point(25_000);
     first.say({ type: 'done' });
     begin();
     expect(useMeasuring.getState().before?.points).toHaveLength(2);
-    // The one that has measured too little to be drawn does not take its place.
+    // A sweep with too few points to draw does not replace the previous result.
     begin();
     expect(useMeasuring.getState().before?.points).toHaveLength(2);
     changeMeasure({ field: 'window', values: null });
@@ -97,7 +96,7 @@ describe('a sweep', () => {
     expect(useMeasuring.getState().before).toBeNull();
   });
 
-  it('that ends while the dialog is closed is told in a notice', () => {
+  it('shows a notice if it finishes while the dialog is closed', () => {
     useChoices.setState({ dialog: null });
     begin().say({ type: 'done' });
     const [notice] = useRunState.getState().notices;
@@ -106,7 +105,7 @@ describe('a sweep', () => {
     expect(useChoices.getState().dialog).toBe('measure');
   });
 
-  it('fails in a sentence: refused, broken, or silent', () => {
+  it('reports an error if the worker rejects the request, fails to load or times out', () => {
     begin().say({ type: 'refused', error: 'The sweep: found nothing; expected something.' });
     expect(useMeasuring.getState()).toMatchObject({ stage: 'failed', error: 'The sweep: found nothing; expected something.' });
     const broken = begin();

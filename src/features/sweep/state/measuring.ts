@@ -1,5 +1,4 @@
-// A sweep as the page keeps it: what is asked, how far it is, what was measured, and what was measured before it. It has a worker of its own, which
-// is started for each sweep and ended with it; closing the dialog leaves it at work. Loaded with the dialog.
+// State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { Config, FieldName } from '../../../core/sim/config.ts';
@@ -12,20 +11,20 @@ import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { SideJob } from '../../../ui/state/side-job.ts';
 import { makeMeasureWorker } from '../../../ui/state/side-workers.ts';
 
-/** What is to be measured, beside the settings of the run shown. */
+/** Sweep options, applied on top of the open run's settings. */
 export interface MeasureAsk {
   readonly field: FieldName;
-  /** Null: the usual ones, which may follow from the run's settings. */
+  /** Values to measure. Null selects the defaults, which may depend on the run's settings. */
   readonly values: readonly SettingValue[] | null;
-  /** Clients that keep the cluster busy, in place of the run's. */
+  /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
   readonly busy: boolean;
-  /** Other settings, in place of the run's. */
+  /** Overrides of the run's other settings. */
   readonly also: Partial<Config>;
   readonly warmUpMicros: Micros;
   readonly spanMicros: Micros;
 }
 
-/** A sweep and what was measured of it so far, by the order of its values. */
+/** A sweep and the points measured so far, in the order of its values. */
 export interface Measured {
   readonly sweep: Sweep;
   readonly points: readonly SweepPoint[];
@@ -35,13 +34,13 @@ export interface MeasureState {
   readonly ask: MeasureAsk;
   readonly stage: 'idle' | 'working' | 'done' | 'stopped' | 'failed';
   readonly now: Measured | null;
-  /** Of the same setting, the one before: it stays in sight. */
+  /** Previous sweep of the same setting, shown for comparison. */
   readonly before: Measured | null;
-  /** How far the value at hand is. */
+  /** Progress of the value being measured. */
   readonly progress: { readonly value: SettingValue; readonly at: Micros; readonly end: Micros } | null;
-  /** Why it failed, a sentence. */
+  /** Error message if the sweep failed. */
   readonly error: string;
-  /** The value looked at, in all charts. */
+  /** Value highlighted in all charts. */
   readonly looked: SettingValue | null;
 }
 
@@ -68,23 +67,23 @@ export function changeMeasure(change: Partial<MeasureAsk>): void {
   useMeasuring.setState(({ ask }) => ({ ask: { ...ask, ...change } }));
 }
 
-/** A question takes the place of what was asked; the times stay. */
+/** Applies a preset question to the request, keeping the durations. */
 export const askQuestion = ({ field, busy, also }: Question): void => changeMeasure({ field, values: null, busy, also });
 
 export const lookAt = (looked: SettingValue | null): void => useMeasuring.setState({ looked });
 
-/** What would be measured, on these settings. */
+/** Builds the sweep for a request and the run's settings. */
 export function sweepOf({ field, values, busy, also, warmUpMicros, spanMicros }: MeasureAsk, run: Config): Sweep {
   const base = { ...run, ...(busy ? BUSY : {}), ...also };
   return { base, field, values: values ?? usualValues(field, base), warmUpMicros, spanMicros };
 }
 
-/** Seconds without a word: then the worker is taken for dead. */
+/** The worker is considered dead after this many seconds without a message. */
 const PATIENCE = 40;
 
 const job = new SideJob<ToMeasure, FromMeasure>(hear, fail, PATIENCE);
 
-/** Begins the sweep; one that is under way ends. What was measured before stays in sight where it is of the same setting. */
+/** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
 export function startMeasure(sweep: Sweep, make = makeMeasureWorker): void {
   useMeasuring.setState(({ now, before }) => ({
     stage: 'working',
@@ -97,14 +96,14 @@ export function startMeasure(sweep: Sweep, make = makeMeasureWorker): void {
   job.begin(make, sweep);
 }
 
-/** Enough: what has been measured stays. */
+/** Stops the sweep and keeps the points measured so far. */
 export function stopMeasure(): void {
   if (!job.isRunning) return;
   job.end();
   useMeasuring.setState({ stage: 'stopped', progress: null });
 }
 
-/** The world of a value as a run, shown from where measuring began. */
+/** Opens a measured point as a run, positioned at the end of the warm-up. */
 export function openMeasured({ base, field }: Sweep, point: SweepPoint, title: string): Promise<Opened> {
   return openConfig(title, configAt(base, field, point.value), point.warmUpMicros);
 }
@@ -133,11 +132,11 @@ function fail(why: string): void {
   tell('error', 'The sweep failed', error);
 }
 
-/** Whoever is elsewhere. */
+/** Shows a notice unless the sweep dialog is open. */
 function tell(tone: 'info' | 'error', title: string, text: string): void {
   if (useChoices.getState().dialog === 'measure') return;
   showNotice({ id: 'measured', tone, title, text, action: { label: 'Show', run: () => openDialog('measure') } });
 }
 
-/** The settings of the run shown, on which a sweep is made. */
+/** Returns the settings of the open run, on which sweeps are based. */
 export const useRunConfig = (): Config | null => useRunState((s) => s.frame?.config ?? null);

@@ -1,4 +1,4 @@
-// The figures of a sweep as a table: what the charts show, for reading, for screen readers, and to be taken away; a row opens its world.
+// Sweep results as a table, for screen readers and export as well as reading. Each row can open its world.
 import { formatSpan } from '../../../base/words.ts';
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
 import { sayHowToRepeat, sweepFragment } from '../../compare/model/links.ts';
@@ -122,7 +122,7 @@ async function copyCsv(measured: Measured): Promise<void> {
     await navigator.clipboard.writeText(csvOf(measured));
     showNotice({ id: 'copied', tone: 'info', title: 'The figures are copied', text: 'One row a value, as CSV: a spreadsheet takes them.' });
   } catch {
-    // No permission, or a page that was not served safely.
+    // Clipboard permission was denied, or the page is not in a secure context.
     showNotice({
       id: 'copied',
       tone: 'error',

@@ -1,4 +1,5 @@
-// Measure: one setting varied over several values, a cluster of its own for each, and what came of it as charts and as a table, beside the model.
+// Sweep dialog: varies one setting, simulates a separate cluster for each value, and compares the results with the model in charts and a
+// table.
 import { formatSpan } from '../../../base/words.ts';
 import { useRef, useState } from 'react';
 import { ChartSpline, Square } from 'lucide-react';
@@ -55,7 +56,7 @@ function Whole({ run }: { readonly run: Config }) {
   const results = useRef<HTMLDivElement>(null);
   const start = (): void => {
     startMeasure(sweepOf(useMeasuring.getState().ask, run));
-    // Where everything stands in one column, the results are below.
+    // In the single-column layout, the results are below the form.
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
   const question = (q: Question): void => {
@@ -72,7 +73,7 @@ function Whole({ run }: { readonly run: Config }) {
       actions={
         <>
           <Progress state={state} />
-          {/* One button, so that what has started it also stops it, and the focus stays. */}
+          {/* A single button both starts and stops, so that it keeps focus. */}
           <Button
             look={working ? 'plain' : 'primary'}
             icon={working ? Square : ChartSpline}
@@ -150,20 +151,20 @@ function Lead({ now, before }: { readonly now: Measured; readonly before: Measur
 const TOLD_IF_SET: readonly FieldName[] = ['protocol', 'regions'];
 const TOLD: readonly FieldName[] = ['nodes', 'delayMicros', 'syncMicros', 'syncPolicy', 'clients', 'thinkMicros', 'window', 'lossPpm'];
 
-/** The settings that matter most, in words. */
+/** Lists the most important settings, except the swept one. */
 const saySettings = (base: Config, varied: FieldName): string =>
   `${[...TOLD_IF_SET.filter((f) => (base[f] ?? FIELDS[f].initial) !== FIELDS[f].initial), ...TOLD]
     .filter((f) => f !== varied)
     .map((f) => `${FIELDS[f].label.replace(/, all nodes$/, '')} ${formatValue(f, base[f])}`)
     .join(' · ')}.`;
 
-/** `, with Delay 10 ms, Clients 2`: what was otherwise; '' where nothing was. */
+/** Lists the previous sweep's differing settings, as in `, with Delay 10 ms, Clients 2`. Returns '' if none differ. */
 function sayDifference(then: Config, now: Config, varied: FieldName): string {
   const other = (Object.keys(FIELDS) as FieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
   return other.length === 0 ? '' : `, with ${other.map((f) => `${FIELDS[f].label} ${formatValue(f, then[f])}`).join(', ')}`;
 }
 
-/** How far the sweep is: spoken value by value, shown as it goes on. */
+/** The progress bar updates continuously; screen readers get one announcement per value. */
 function Progress({ state: { stage, now, progress, error } }: { readonly state: MeasureState }) {
   if (stage === 'idle' || now === null) return <div className="measure-state" />;
   const total = now.sweep.values.length;

@@ -1,4 +1,4 @@
-// What to measure: a question that is asked with one press, or a setting, its values, the load and the times.
+// Sweep form: one-click preset questions, or a setting with its values, client load and durations.
 import { useState } from 'react';
 import { X } from 'lucide-react';
 import type { Config, FieldName } from '../../../core/sim/config.ts';
@@ -19,7 +19,7 @@ interface MeasureFormProps {
   readonly sweep: Sweep;
   readonly busy: boolean;
   readonly onQuestion: (question: Question) => void;
-  /** Whether the values as they stand in the field can be measured. */
+  /** Reports whether the text in the values field is valid. */
   readonly onFit: (fit: boolean) => void;
 }
 
@@ -137,7 +137,7 @@ function valueIn(config: Config, name: keyof Config): string {
   return formatValue(name, config[name] ?? FIELDS[name].initial);
 }
 
-/** Other settings that the question or a link brought along, where the run has them otherwise. */
+/** Lists settings that a preset question or link overrides, where they differ from the run. */
 function Also({ also, run, busy }: { readonly also: Partial<Config>; readonly run: Config; readonly busy: boolean }) {
   const other = changedFields(run, also);
   const asked = { ...run, ...also };

@@ -1,5 +1,5 @@
-// One figure against the varied setting: measured, by the model, and as it was before. Its axis begins at zero. Pointing marks the value in all
-// charts; pressing a point opens its world. To the keyboard and to screen readers the table says the same.
+// Plots one metric against the swept setting, with the model and the previous sweep. Hovering highlights a value in all charts, and
+// clicking opens its world. The table is the keyboard and screen reader alternative.
 import { useRef, type MouseEvent } from 'react';
 import type { FieldName } from '../../../core/sim/config.ts';
 import type { SettingValue } from '../model/sweep.ts';
@@ -12,14 +12,14 @@ import { sayValue, unitOf, writeValue } from './values.ts';
 export interface SweepChartProps {
   readonly chart: Chart;
   readonly field: FieldName;
-  /** All values that stand on the axis. */
+  /** All values on the x axis. */
   readonly values: readonly SettingValue[];
   readonly looked: SettingValue | null;
   readonly onLook: (value: SettingValue | null) => void;
   readonly onOpen: (value: SettingValue) => void;
 }
 
-/** In rem; the rest in ems of the chart's letters. */
+/** `HEIGHT` is in rem. The margins and character width are in em of the chart's font. */
 const HEIGHT = 8.5;
 const MARGINS = { left: 4.6, right: 1.1, top: 1.1, bottom: 1.8 } as const;
 const CHARACTER = 0.6;

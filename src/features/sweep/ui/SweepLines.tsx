@@ -1,5 +1,4 @@
-// The lines of one chart and the points on the measured one, with the names of the lines at their ends. What lies above the chart's end stands there as
-// an arrow, with its number where there is room.
+// Lines, points and line labels of a sweep chart. A value above the axis cap is drawn as an arrow, with its number if there is room.
 import { line } from 'd3-shape';
 import type { SettingValue } from '../model/sweep.ts';
 import type { Frame, XAxis, YAxis } from '../../../ui/kit/axis.ts';
@@ -11,7 +10,7 @@ export interface Scaled {
   readonly chart: Chart;
   readonly xAxis: XAxis;
   readonly yAxis: YAxis;
-  /** The size of the chart's letters, in pixels. */
+  /** Font size of the chart, in pixels. */
   readonly em: number;
 }
 
@@ -37,12 +36,12 @@ export function Lines({ chart, xAxis, yAxis, em, looked }: Scaled & { readonly l
 
 const within = ({ y, cap }: YAxis, value: number): number => y(cap === null ? value : Math.min(cap, value));
 
-/** Half the length of a dash that says what the model foresees for one name, in em. */
+/** Half the length, in em, of the dash that marks the model's prediction for a categorical value. */
 const DASH = 1.4;
 const dashes = (places: readonly Place[], x: XAxis['x'], yAxis: YAxis, em: number): string =>
   places.map(([value, v]) => (v === null ? '' : `M${x(value) - DASH * em} ${within(yAxis, v)}h${2 * DASH * em}`)).join('');
 
-/** In em: a point, the one looked at, and the room that the number of an arrow takes. */
+/** In em: the radius of a point, the radius of the highlighted point, and the width of an arrow's label. */
 const RADIUS = 0.32;
 const LOOKED = 0.5;
 const NUMBER_ROOM = 3;

@@ -1,5 +1,4 @@
-// Which charts a sweep has, and their lines: what was measured, what the model says, what was measured before, and what Basic Paxos would cost.
-// Also the same figures as a table, as CSV, and as a sentence. Pure.
+// Builds the chart data of a sweep (measured values, model, previous sweep and Basic Paxos reference), and its text summaries.
 import { formatSpan } from '../../../base/words.ts';
 import type { Measured } from '../state/measuring.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
@@ -12,16 +11,16 @@ export type Place = readonly [value: SettingValue, y: number | null];
 export interface Chart {
   readonly id: string;
   readonly title: string;
-  /** One figure, with its unit. */
+  /** Formats a y value with its unit. */
   readonly say: (y: number) => string;
   readonly measured: readonly Place[];
-  /** Null: the model says nothing of this. */
+  /** Null if the model has no prediction for this metric. */
   readonly model: readonly Place[] | null;
   readonly before: readonly Place[] | null;
   readonly reference: { readonly label: string; readonly places: readonly Place[] } | null;
-  /** Larger ones are drawn at the top, with their number. */
+  /** Values above the cap are drawn at the top edge, labeled with their number. */
   readonly cap: number;
-  /** Whole numbers. */
+  /** Whether the y axis shows only integer ticks. */
   readonly whole: boolean;
 }
 
@@ -34,7 +33,7 @@ interface Kind {
   readonly whole?: boolean;
 }
 
-/** Nothing needs no unit. */
+/** Zero is shown without a unit. */
 const spanOf = (micros: number): string => (micros === 0 ? '0' : formatSpan(micros));
 const percent = (share: number): string => `${Number((share * 100).toPrecision(3))} %`;
 const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === null || phase2 === null ? null : phase1 + phase2);
@@ -59,7 +58,7 @@ function shareOf({ model }: SweepPoint): number | null {
   return phase1 + phase2 === 0 ? null : phase1 / (phase1 + phase2);
 }
 
-/** How many times what Basic Paxos costs a chart of messages shows. */
+/** The message chart is capped at this multiple of the Basic Paxos cost. */
 const BASIC_TIMES = 3;
 
 export function chartsOf({ sweep, points }: Measured, before: Measured | null): readonly Chart[] {
@@ -78,15 +77,15 @@ export function chartsOf({ sweep, points }: Measured, before: Measured | null): 
   }));
 }
 
-/** Both phases, each a question and an answer of every other node. */
+/** Two phases, each with a request to and a reply from every other node. */
 const basicMessages = (nodes: number): number => 4 * (nodes - 1);
 const nodesAt = ({ base, field }: Measured['sweep'], value: SettingValue): number => (field === 'nodes' ? (value as number) : base.nodes);
 const someOf = (places: readonly Place[]): readonly Place[] | null => (places.some(([, y]) => y !== null) ? places : null);
 
-/** Of both phases, from this share on a cluster elects as often as it works. */
+/** Phase 1 share of messages from which elections are considered to cost as much as commands. */
 const LIKE_BASIC = 0.4;
 
-/** What the figures come to, in a sentence or two. `say`: a value of the setting. */
+/** Summarizes a sweep's results in a few sentences. `format` formats a value of the swept setting. */
 export function sayFindings({ sweep, points }: Measured, say: (value: SettingValue) => string): string {
   if (points.length < 2) return '';
   const byRate = [...points].sort((a, b) => b.perSecond - a.perSecond);
@@ -110,7 +109,7 @@ export function sayFindings({ sweep, points }: Measured, say: (value: SettingVal
 const list = (words: readonly string[]): string =>
   words.length < 2 ? (words[0] ?? '') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)!}`;
 
-/** A chart in words: for a picture's description. */
+/** Describes a chart as text, for its accessible label. */
 export function sayChart({ title, say, measured }: Chart, sayOf: (value: SettingValue) => string): string {
   return `${title}: ${measured.map(([value, y]) => `${sayOf(value)} ${y === null ? 'nothing' : say(y)}`).join('; ')}.`;
 }

@@ -1,4 +1,4 @@
-// The figures of a sweep as CSV: one row a value, plain numbers in the units that the heads name. Pure.
+// Exports sweep results as CSV: one row per value, with plain numbers in the units named in the header.
 import { FIELDS } from '../../../core/sim/fields.ts';
 import type { SweepPoint } from '../model/sweep.ts';
 import type { Measured } from '../state/measuring.ts';

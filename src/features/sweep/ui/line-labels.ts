@@ -1,4 +1,4 @@
-// Where the names of a chart's lines stand: at a line's end, above or below it, and never on one another. Pure.
+// Places each line's label above or below one of the line's ends, without overlapping other labels.
 import type { Frame, XAxis, YAxis } from '../../../ui/kit/axis.ts';
 import type { Chart, Place } from './charts-of.ts';
 
@@ -10,7 +10,7 @@ export interface LineLabel {
   readonly anchor: 'start' | 'end';
 }
 
-/** In em: how far a name stands above its line, below it, and how wide a letter is. */
+/** In em: a label's offset above its line, its offset below, and the width of a character. */
 const ABOVE = 0.6;
 const BELOW = 1.4;
 const LETTER = 0.56;
@@ -37,7 +37,7 @@ export function placeLabels(chart: Chart, xAxis: XAxis, yAxis: YAxis, frame: Fra
       return [py - ABOVE * em, py + BELOW * em].map((y) => ({ of, text, x, y, anchor, box: boxOf(text, x, y, anchor, em) }));
     });
     const free = places.filter((l) => isInside(l.box, frame, em) && taken.every((t) => !meet(t.box, l.box)));
-    // Best where no line runs through it; its own end is better than the other one.
+    // Prefer a position that no line crosses, then one at the label's preferred end.
     const best = free.find((l) => lines.every((points) => !runsThrough(points, l.box))) ?? free.find((l) => l.anchor === places[0]!.anchor);
     if (best !== undefined) taken.push(best);
   };
@@ -58,7 +58,7 @@ const isInside = ({ top, bottom }: Box, frame: Frame, em: number): boolean => to
 
 const meet = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-/** A line’s height over the left and right edge of what it crosses says whether it passes above, below or through it. */
+/** Tests whether a polyline crosses a box, using each segment's height at the left and right edges of the box. */
 function runsThrough(points: readonly Point[], { left, right, top, bottom }: Box): boolean {
   return points.slice(1).some(([x2, y2], i) => {
     const [x1, y1] = points[i]!;

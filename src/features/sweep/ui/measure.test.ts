@@ -1,4 +1,3 @@
-// Values as they are written, charts as they are drawn, figures as they are taken away.
 import { csvParseRows, dsvFormat } from 'd3-dsv';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -46,7 +45,7 @@ const measured = (...points: readonly SweepPoint[]): Measured => ({
 const FRAME: Frame = { width: 300, height: 136, left: 44, right: 12, top: 12, bottom: 20 };
 
 describe('values', () => {
-  test('are written in the unit of their setting, and read again', () => {
+  test('round-trip through text in the unit of their setting', () => {
     for (const [field, text, values] of [
       ['syncMicros', '0.1, 1, 12.5', [100, 1_000, 12_500]],
       ['lossPpm', '0, 2.5, 20', [0, 25_000, 200_000]],
@@ -69,15 +68,15 @@ describe('values', () => {
     ['nodes', '-1', 'Found “-1”; expected whole numbers from 1 to 9, with commas between them.'],
     ['syncPolicy', 'never', 'Found “never”; expected some of group, each, early, background, with commas between them.'],
     ['window', Array.from({ length: 17 }, (_, i) => i + 1).join(), 'Found 17 values; expected at most 16.'],
-  ] as const)('%s: %s is refused', (field, text, error) => {
+  ] as const)('%s: rejects %s', (field, text, error) => {
     expect(readValues(field, text)).toEqual({ ok: false, error });
   });
 
-  test('say what is expected', () => expect(sayExpected('lossPpm')).toBe('Numbers from 0 to 90 %, at most 16 of them.'));
+  test('have a hint that describes valid input', () => expect(sayExpected('lossPpm')).toBe('Numbers from 0 to 90 %, at most 16 of them.'));
 });
 
 describe('axes', () => {
-  test('begin at zero and end at a round number above', () => {
+  test('start at zero and end at a round number above the maximum', () => {
     const { y, ticks, cap } = yAxis([3, null, 37], FRAME);
     expect(ticks[0]).toBe(0);
     expect(y(0)).toBe(FRAME.height - FRAME.bottom);
@@ -85,12 +84,12 @@ describe('axes', () => {
     expect(cap).toBeNull();
     expect(yAxis([null], FRAME).y(0)).toBe(FRAME.height - FRAME.bottom);
   });
-  test('end at the cap, where more would leave nothing to see of the rest', () => {
+  test('end at the cap when an outlier would flatten the other values', () => {
     const { cap, y } = yAxis([8, 300], FRAME, 48);
     expect(cap).toBeGreaterThanOrEqual(48);
     expect(y(cap!)).toBe(FRAME.top);
   });
-  test('of values are logarithmic from a ratio on, never where zero is among them; names stand side by side', () => {
+  test('are logarithmic for wide ranges without zero, and categorical for names', () => {
     const room = (): number => 30;
     expect(valueAxis([1, 32], FRAME, room).kind).toBe('log');
     expect(valueAxis([0, 32], FRAME, room).kind).toBe('linear');
@@ -106,7 +105,7 @@ describe('the charts of a sweep', () => {
   const charts = chartsOf(measured(CHURNED, POINT), measured(POINT));
   const chart = (id: string) => charts.find((c) => c.id === id)!;
 
-  test('have what was measured, the model where it speaks, and the sweep before', () => {
+  test('include the measurements, the available model predictions and the previous sweep', () => {
     expect(chart('throughput').measured).toEqual([
       [5_000, 1.5],
       [10_000, 33],
@@ -118,14 +117,14 @@ describe('the charts of a sweep', () => {
     expect(chart('throughput').before).toEqual([[10_000, 33]]);
     expect(chart('p99').model).toBeNull();
   });
-  test('show messages beside Basic Paxos, up to three times its cost', () => {
+  test('compare messages with Basic Paxos, capped at three times its cost', () => {
     expect(chart('messages').reference?.places).toEqual([
       [5_000, 16],
       [10_000, 16],
     ]);
     expect(chart('messages').cap).toBe(48);
   });
-  test('name their lines, none on another', () => {
+  test('label their lines without overlap', () => {
     for (const c of charts) {
       const y = yAxis(
         [...c.measured, ...(c.model ?? []), ...(c.reference?.places ?? [])].map(([, v]) => v),
@@ -143,12 +142,12 @@ describe('the charts of a sweep', () => {
       for (const a of labels) for (const b of labels) if (a !== b && a.anchor === b.anchor) expect(Math.abs(a.y - b.y)).toBeGreaterThan(11);
     }
   });
-  test('are said in words', () => {
+  test('have a text description', () => {
     expect(sayChart(chartsOf(measured(SILENT, POINT), null)[2]!, (v) => `${v} µs`)).toBe(
       'Latency, half within: 2000 µs nothing; 10000 µs 40 ms.',
     );
   });
-  test('come to a sentence', () => {
+  test('are summarized in sentences', () => {
     const say = (v: number | string): string => `${Number(v) / 1000} ms`;
     expect(sayFindings(measured(CHURNED, POINT), say)).toBe(
       'Most answers at 10 ms: 33 a second; fewest at 5 ms: 1.5. At 5 ms elections cost as much as commands, or more: Phase 1 is paid again and again, as in Basic Paxos.',
@@ -160,14 +159,14 @@ describe('the charts of a sweep', () => {
   });
 });
 
-test('figures as CSV: one row a value, a head with units', () => {
+test('CSV has one row per value and a header with units', () => {
   const lines = csvOf(measured(SILENT, POINT)).split('\n');
   expect(lines[0]).toMatch(/^Election time-out \(µs\),answers per second,/);
   expect(lines[1]).toMatch(/^2000,0,32.8,,41000,45000,,0,,8,/);
   expect(lines).toHaveLength(4);
 });
 
-test('figures for spreadsheets that write 1,5: the same cells, with semicolons between them', () => {
+test('decimal-comma CSV has the same cells, separated by semicolons', () => {
   const figures = measured(CHURNED, POINT);
   const german = csvOf(figures, '1,5');
   expect(german).toMatch(/^\uFEFFElection time-out \(µs\);answers per second;"answers per second, model";/);

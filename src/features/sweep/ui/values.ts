@@ -1,5 +1,4 @@
-// The values of a sweep as a person writes and reads them: in the unit of the setting, with commas between. What does not fit is refused in a
-// sentence. Pure.
+// Formats and parses a sweep's values as a comma-separated list in the setting's display unit.
 import { refuse, type Result } from '../../../base/result.ts';
 import type { FieldName } from '../../../core/sim/config.ts';
 import { FIELDS } from '../../../core/sim/fields.ts';
@@ -7,7 +6,7 @@ import type { SettingValue } from '../model/sweep.ts';
 import { checkValues, MOST_VALUES } from '../model/varied.ts';
 import { choiceLabel, formatNumber } from '../../../ui/panels/controls/field-values.ts';
 
-/** The unit in which values are written, and how many of the table's own are one of it. */
+/** The display unit of a setting, and the number of internal units in one display unit. */
 export function unitOf(field: FieldName): { readonly unit: string; readonly factor: number } {
   const spec = FIELDS[field];
   if (spec.type !== 'number') return { unit: '', factor: 1 };
@@ -15,11 +14,11 @@ export function unitOf(field: FieldName): { readonly unit: string; readonly fact
   return spec.unit === 'ppm' ? { unit: '%', factor: 10_000 } : { unit: spec.unit, factor: 1 };
 }
 
-/** With its unit: `12.5 ms`, `never`, `Each record`. */
+/** Formats a value for display, with its unit: `12.5 ms`, `never`, `Each record`. */
 export const sayValue = (field: FieldName, value: SettingValue): string =>
   typeof value === 'number' ? formatNumber(field, value) : choiceLabel(field, value);
 
-/** As it is written in the list: `12.5`, `each`. */
+/** Formats a value for the input field, without a unit: `12.5`, `each`. */
 export const writeValue = (field: FieldName, value: SettingValue): string =>
   typeof value === 'number' ? String(Number((value / unitOf(field).factor).toFixed(4))) : value;
 
@@ -43,7 +42,7 @@ export function readValues(field: FieldName, text: string): Result<readonly Sett
 function readOne(field: FieldName, word: string): SettingValue | null {
   if (FIELDS[field].type !== 'number') return word.toLowerCase();
   if (!/^\d+(\.\d+)?$/.test(word)) return null;
-  // The table's values are whole: 0.1 ms is 100 µs, and not a hair more.
+  // Round away floating-point error, since internal values are integers: 0.1 ms must be exactly 100 µs.
   const value = Math.round(Number(word) * unitOf(field).factor * 1000) / 1000;
   return Number.isSafeInteger(value) ? value : null;
 }
@@ -58,7 +57,7 @@ function expected(field: FieldName): string {
   return `${unit === '' ? 'whole numbers' : 'numbers'} from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`;
 }
 
-/** What may be written: shown beneath the field. */
+/** Hint about valid input, shown below the values field. */
 export const sayExpected = (field: FieldName): string => `${capital(expected(field))}, at most ${MOST_VALUES} of them.`;
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,4 +1,4 @@
-// A story told twice, as the page needs it: words, times, and what the time track shows of each run.
+// Converts what-if results to frames for the page.
 import { timeOf } from '../model/difference.ts';
 import { NOTHING_DIFFERS, sayClause, sayDifference } from '../model/say-verdict.ts';
 import { sayWhen } from '../model/say-when.ts';
@@ -10,7 +10,7 @@ import type { ActFrame, ActThereFrame, SideFrame, WhatIfFrame } from './what-if-
 export const storyFrame = (story: Story): readonly ActFrame[] =>
   story.map((s) => ({ act: sayAct(s), says: sayWhen(s), when: whenText(s), at: s.at }));
 
-/** `from`: the event up to which both are the same run. */
+/** Builds the frame for a what-if comparison. Both runs are identical up to event `from`. */
 export function whatIfFrame(answer: Answer, from: number, tracks: readonly [Track, Track]): WhatIfFrame {
   const { story, sides, until, difference, verdict } = answer;
   const side = (i: 0 | 1): SideFrame => {

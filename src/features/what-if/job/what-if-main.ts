@@ -1,4 +1,4 @@
-// The entry of the worker that tells a story again.
+// Entry point of the what-if worker.
 import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
 import { makeWhatIf } from './what-if.ts';
 

@@ -1,4 +1,4 @@
-// Two runs under one time: both are shown after all that has happened in them by then.
+// Positions both what-if runs at the same virtual time.
 import type { Micros } from '../../../base/units.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -6,9 +6,9 @@ import type { Answer } from '../model/what-if.ts';
 import { frameOf } from '../../../runtime/host/sender.ts';
 import type { FromWhatIf, ToWhatIf } from './what-if-protocol.ts';
 
-/** The cards show a few slots; there is no log beside them. */
+/** The node cards show only a few slots, and there is no log grid. */
 const VIEW = { firstSlot: null, slots: 8 };
-/** Playing on goes event by event; what lies further off is had from a keyframe. */
+/** Targets within this distance are reached by stepping. Farther ones are restored from a keyframe. */
 const NEAR_MICROS = 100_000;
 
 export function momentOf({ sides, until }: Answer, request: Extract<ToWhatIf, { type: 'show' | 'step' }>): FromWhatIf {
@@ -20,14 +20,14 @@ export function momentOf({ sides, until }: Answer, request: Extract<ToWhatIf, { 
   return { type: 'moment', at, nextAt, frames: [frame(timelines[0]), frame(timelines[1])] };
 }
 
-/** Returns when the next thing happens in the run; at its end, never. */
+/** Moves the timeline to `at` and returns the time of its next event, or Infinity at its end. */
 function goTo(t: Timeline, at: Micros): Micros {
   if (at < t.shown.at || at - t.shown.at > NEAR_MICROS) t.seekTime(at);
   while (!t.atTip && (t.nextAt() ?? Infinity) <= at) t.forward();
   return t.atTip ? Infinity : (t.nextAt() ?? Infinity);
 }
 
-/** The time of the next event of either run; back: of the last one before. */
+/** Returns the time of the next event in either run or, when stepping back, of the previous one. */
 function stepFrom(timelines: readonly [Timeline, Timeline], { from, direction }: Extract<ToWhatIf, { type: 'step' }>): Micros {
   const next = timelines.map((t) => goTo(t, from));
   return direction === 1 ? Math.min(...next) : Math.max(...timelines.map((t) => lastBefore(t, from)));

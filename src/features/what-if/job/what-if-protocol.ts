@@ -1,42 +1,42 @@
-// What the page and the worker that tells a story again say to one another: first what was done in a run, then any number of comparisons; when one is
-// ready, moments of both runs are asked for by their time. Nothing here knows which protocol the clusters run. The page imports this file's types and
-// nothing else of the worker.
+// Messages between the page and the what-if worker. The page first loads a run's script of actions, then requests comparisons, then both
+// runs' states by time. The messages are independent of the consensus protocol. The page imports only the types in this file from the
+// worker.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { TimelineMark } from '../../../core/narration/described.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 
 export type ToWhatIf =
-  /** The run, as a trace file’s text, and one of its branches: what was done there? */
+  /** Loads a branch of a trace and returns its script of actions. */
   | { readonly type: 'tell'; readonly trace: string; readonly branch: number }
-  /** What is different, as an address says it (features/what-if/model/ask-text.ts). */
+  /** Runs a comparison. `wanted` holds the changes in URL syntax (features/what-if/model/ask-text.ts). */
   | { readonly type: 'compare'; readonly wanted: string }
-  /** Both runs at this virtual time; the newest question is answered. */
+  /** Returns both runs' states at this virtual time. */
   | { readonly type: 'show'; readonly at: Micros }
-  /** Both runs just after the next event of either, or before the last. */
+  /** Steps both runs to the next or previous event of either. */
   | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 }
-  /** The other run as a trace; what was done in the first as a scenario. */
+  /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
   | { readonly type: 'write'; readonly what: 'trace' | 'scenario' };
 
-/** An act of the story, in words. */
+/** Description of one action in a what-if script. */
 export interface ActFrame {
   readonly act: string;
-  /** When it comes: “When a node leads, 20 ms later”. */
+  /** Describes the action's timing, such as "When a node leads, 20 ms later". */
   readonly says: string;
-  /** The condition as a person may change it; '' where only time is waited for. */
+  /** The editable trigger condition, or '' if the action only waits for a time. */
   readonly when: string;
   readonly at: Micros;
 }
 
-/** What became of an act in the other run. */
+/** The outcome of an action in the alternative run. */
 export interface ActThereFrame {
-  /** Null: it does not come. */
+  /** Null if the action did not occur. */
   readonly at: Micros | null;
-  /** Why it does not; '' where it does, or where an act before it is the reason. */
+  /** Why the action did not occur. '' if it did, or if an earlier action is the cause. */
   readonly not: string;
 }
 
-/** What the time track shows of one run. */
+/** Time track data for one of the two runs. */
 export interface SideFrame {
   readonly leaderSpans: readonly LeaderSpan[];
   readonly marks: readonly TimelineMark[];
@@ -44,13 +44,13 @@ export interface SideFrame {
 }
 
 export interface WhatIfFrame {
-  /** Act by act, as in the story. */
+  /** One entry per action, in script order. */
   readonly acts: readonly ActThereFrame[];
   readonly sides: readonly [SideFrame, SideFrame];
   readonly until: Micros;
-  /** Where it begins in either run; `each`: in each, null where there is nothing of it. */
+  /** The first difference. `at` is its earliest time; `each` is its time in each run, or null if it does not occur there. */
   readonly difference: { readonly at: Micros; readonly each: readonly [Micros | null, Micros | null]; readonly says: string } | null;
-  /** What came of it, the most telling sentence first. */
+  /** Sentences that compare the outcomes, most significant first. */
   readonly verdict: readonly string[];
 }
 
@@ -58,7 +58,7 @@ export type FromWhatIf =
   | { readonly type: 'progress'; readonly says: string; readonly events: EventNumber }
   | { readonly type: 'story'; readonly story: readonly ActFrame[] }
   | { readonly type: 'ready'; readonly frame: WhatIfFrame }
-  /** `nextAt`: until when nothing happens in either run; null: both are at their end. */
+  /** `nextAt` is the time of the next event in either run, or null if both have ended. */
   | { readonly type: 'moment'; readonly at: Micros; readonly nextAt: Micros | null; readonly frames: readonly [Frame, Frame] }
   | { readonly type: 'written'; readonly what: 'trace' | 'scenario'; readonly name: string; readonly text: string }
   | { readonly type: 'refused'; readonly about: ToWhatIf['type']; readonly error: string };

@@ -1,5 +1,4 @@
-// A story told again as its worker does it: a trace in, what was done; a change, what came of it; then any moment of both runs, and the other run as a
-// trace that opens.
+// Tests the what-if worker through its message interface.
 import { expect, it } from 'vitest';
 import { onlyTitle } from '../../../core/history/about.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
@@ -17,7 +16,7 @@ const trace = writeTrace({ ...onlyTitle('A crash'), header, branches, journal: n
 
 type Heard<T extends FromWhatIf['type']> = Extract<FromWhatIf, { type: T }>;
 
-/** Asks one thing after another; resolves with each answer. */
+/** Returns a function that sends a request to a new worker and resolves with its reply. */
 function talk() {
   let hear: (message: FromWhatIf) => void = () => undefined;
   let fail: (error: unknown) => void = () => undefined;
@@ -38,7 +37,7 @@ function talk() {
     });
 }
 
-it('tells what was done, compares, and shows both runs at any time', async () => {
+it('lists the actions, compares the runs and shows both at any time', async () => {
   const ask = talk();
   const { story } = await ask({ type: 'tell', trace, branch: 0 }, 'story');
   expect(story.map((s) => s.act)).toEqual(['Start an election on n1', 'Crash n1, the leader']);
@@ -56,7 +55,7 @@ it('tells what was done, compares, and shows both runs at any time', async () =>
   expect(end).toMatchObject({ at: frame.until, nextAt: null });
 });
 
-it('writes the other run as a trace, and what was done as a scenario', async () => {
+it('exports the alternative run as a trace and the actions as a scenario', async () => {
   const ask = talk();
   await ask({ type: 'tell', trace, branch: 0 }, 'story');
   const scenario = await ask({ type: 'write', what: 'scenario' }, 'written');
@@ -66,7 +65,7 @@ it('writes the other run as a trace, and what was done as a scenario', async () 
   expect(readTrace(other.text)).toMatchObject({ ok: true, value: { run: { header: { config: { window: 1 } } } } });
 });
 
-it('refuses what it cannot do', async () => {
+it('rejects invalid and out-of-order requests', async () => {
   const ask = talk();
   expect((await ask({ type: 'compare', wanted: 'window=1' }, 'refused')).error).toMatch(/expected a run first/);
   await ask({ type: 'tell', trace, branch: 0 }, 'story');

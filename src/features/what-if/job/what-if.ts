@@ -1,5 +1,5 @@
-// A story told again with other settings: says what was done in a run, compares it with another, shows any moment of both, and writes down what is
-// asked for. What comes of it follows from the run and the question; the clock decides only how often it tells how far it is.
+// The what-if worker replays a run's actions with different settings, compares the two runs and exports the results. Results depend only on
+// the run and the request; the clock only throttles progress reports.
 import * as v from 'valibot';
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import { grouped, type EventNumber } from '../../../base/units.ts';
@@ -60,7 +60,7 @@ interface Told {
   readonly story: Story;
 }
 
-/** What has been told and compared so far; one question at a time. */
+/** Holds the loaded script and the latest comparison. Handles one request at a time. */
 class Teller {
   private readonly deps: BesideDeps<FromWhatIf>;
   private told: Told | null = null;
@@ -123,7 +123,7 @@ function writeScenario({ title, course, story }: Told): Result<FromWhatIf> {
   return text.ok ? ok({ type: 'written', what: 'scenario', name: `${fileName(title)}.txt`, text: text.value }) : text;
 }
 
-/** The other run, to be opened as a run of its own. */
+/** Exports the alternative run as a standalone trace. */
 function writeOther({ title }: Told, { sides }: Answer): FromWhatIf {
   const name = `${title} – what if`;
   const { run, digests } = tracedRun(sides[1].timeline);

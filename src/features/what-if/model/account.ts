@@ -1,5 +1,5 @@
-// What one run brought, as two runs are compared by it: who came to lead, what became of each write, how long clients had no answer, what was sent.
-// Read off the events, one after another; the checks say what the votes made chosen.
+// Collects the results by which two runs are compared: elections, the outcome of each write, the longest outage and message counts. The
+// invariant checks determine which entries are chosen.
 import { YOU, type EventNumber, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/units.ts';
 import type { Moment } from '../../../core/history/moment.ts';
 import type { Note } from '../../../protocols/paxos/algorithm/effects.ts';
@@ -9,14 +9,14 @@ import type { AnyRecord } from '../../../core/sim/events.ts';
 import { Meter } from '../../../core/metrics/meter.ts';
 import { readerOf } from '../../../core/sim/reader.ts';
 
-/** A ballot that came to lead. */
+/** A successful election. */
 export interface Elected {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly node: NodeId;
 }
 
-/** A slot whose entry a quorum has voted for. */
+/** A slot for which a quorum has voted on one entry. */
 export interface Choice {
   readonly event: EventNumber;
   readonly at: Micros;
@@ -24,36 +24,36 @@ export interface Choice {
   readonly protocol: ProtocolName;
 }
 
-/** A write of a client, and what became of it. */
+/** A client write and its outcome. */
 export interface Fate {
   readonly name: string;
   readonly operation: Operation;
-  /** A person sent it. */
+  /** True if the user sent the write. */
   readonly own: boolean;
   answeredAt: Micros | null;
-  /** Where it was proposed first. */
+  /** The slot in which the write was first proposed. */
   slot: Slot | null;
-  /** A new leader proposed it again, because these had reported a vote for it. */
+  /** Set if a new leader proposed the write again because `reporters` reported a vote for it. */
   rescue: { readonly at: Micros; readonly leader: NodeId; readonly reporters: readonly NodeId[] } | null;
-  /** kept: a quorum has voted for it · lost: another entry is chosen in its slot · open: neither yet. */
+  /** `kept`: a quorum voted for the write. `lost`: another entry was chosen in its slot. `open`: undecided. */
   end: 'kept' | 'lost' | 'open';
 }
 
-/** Writes remembered, the newest. */
+/** Only the most recent writes are tracked. */
 const MOST_WRITES = 50_000;
 
-/** One owner. */
+/** Accumulates the results of one run, event by event. Mutable; do not share. */
 export class Account {
   readonly elected: Elected[] = [];
   readonly choices = new Map<Slot, Choice>();
   readonly meter = new Meter();
   readonly writes = new Map<string, Fate>();
-  /** The longest time for which somebody waited and nobody was answered, since there was a leader. */
+  /** The longest period since the first election in which a client was waiting and no client got a reply. */
   silence: Micros = 0;
-  /** When a check failed first. */
+  /** The time of the first violation. */
   violatedAt: Micros | null = null;
   private readonly waiting = new Set<SessionId>();
-  /** Since when somebody waits and nobody is answered; null: nobody waits. */
+  /** Start of the current period without replies, or null if no client is waiting. */
   private quietSince: Micros | null = null;
   private readonly open = new Map<Slot, Set<string>>();
 
@@ -78,7 +78,7 @@ export class Account {
       this.settle(record, moment);
   }
 
-  /** Nothing more is followed. */
+  /** Call when the run ends, to close the current period without replies. */
   end(at: Micros): void {
     this.heard(at);
   }
@@ -108,7 +108,7 @@ export class Account {
     }
   }
 
-  // Votes have left: a quorum of them may be complete.
+  // Called after votes are sent, because they may complete a quorum.
   private settle({ number: event, at }: AnyRecord, { checks, world }: Moment): void {
     for (const [slot, proposed] of this.open) {
       const entry = checks.chosen(slot)?.entry;

@@ -1,11 +1,15 @@
-// The same done at one moment to every message of a kind, as one act: “drop all Accept 8 n5 -> any”, however many there are elsewhere.
+// Merges simultaneous identical inputs on all messages of one kind into a single action, such as `drop all Accept 8 n5 -> any`, which also
+// works in a run with a different number of such messages.
 import type { ActDirective } from '../../../core/scenario/name-flight.ts';
 import { fits, type Pattern } from '../../../core/scenario/pattern.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 import { slotOf } from '../../../core/sim/messages/table.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
-/** What the entries from this place on do together, and how many they are; null: the first stands alone. `world`: just before it. */
+/**
+ * Returns the merged action for the entries from `index` onward and the number of entries it covers, or null if they cannot be merged.
+ * `world` is the state before the first entry.
+ */
 export function allAtOnce(
   entries: readonly JournalEntry[],
   place: number,

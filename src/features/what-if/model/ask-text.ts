@@ -1,5 +1,5 @@
-// A comparison as a line of text, so that an address can open it again: what is different, from which event on, up to where the run had come,
-// and the conditions that a person has changed. `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
+// Serializes a comparison as one line for URLs: the configuration change, the start and end events, and the trigger conditions that the
+// user edited. Example: `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { parseCondition, printCondition, type Condition } from '../../../core/scenario/condition.ts';
@@ -7,11 +7,11 @@ import { printChange, readChange, type Change } from './change.ts';
 
 export interface Wanted {
   readonly change: Change;
-  /** 0: from the beginning. */
+  /** The event from which the change applies. 0 means from the start. */
   readonly from: EventNumber;
-  /** So many events of the run count; null: all. */
+  /** The number of events of the run to compare, or null for all. */
   readonly to: EventNumber | null;
-  /** By the act’s place in the story, from 0. */
+  /** Edited trigger conditions, keyed by the action's zero-based index in the script. */
   readonly whens: ReadonlyMap<number, Condition>;
 }
 
@@ -25,7 +25,7 @@ export function printWanted({ change, from, to, whens }: Wanted): string {
   return parts.join('; ');
 }
 
-/** Refused with what was found and what was expected: an address may come from anywhere. */
+/** Parses untrusted text from a URL. The error message gives the found and the expected text. */
 export function readWanted(text: string): Result<Wanted> {
   if (text.length > MOST_TEXT) return refuse(`The comparison has ${text.length} characters; expected at most ${MOST_TEXT}.`);
   const [first = '', ...rest] = text.split(';').map((part) => part.trim());

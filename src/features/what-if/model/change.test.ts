@@ -1,4 +1,3 @@
-// What is to be different, as the words that an address carries, and as what a running cluster takes.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { printWanted, readWanted } from './ask-text.ts';
@@ -11,8 +10,8 @@ const CHANGES: readonly Change[] = [
   { lossPpm: 50_000, fifo: true, syncPolicy: 'each' },
 ];
 
-describe('what is different', () => {
-  it('is read from an address as it was written', () => {
+describe('configuration changes', () => {
+  it('round-trips through the URL text', () => {
     for (const change of CHANGES) {
       const wanted = { change, from: 0, to: null, whens: new Map() };
       expect(readWanted(printWanted(wanted))).toEqual({ ok: true, value: wanted });
@@ -22,14 +21,14 @@ describe('what is different', () => {
     expect(read.ok && printWanted(read.value)).toBe(text);
   });
 
-  it('is refused with what was found and what was expected', () => {
+  it('rejects invalid text and says what was expected', () => {
     for (const text of ['', 'window=0', 'nodes=12', 'sync', 'window=1; act 1: nonsense', 'window=1; until 3', 'x'.repeat(5_000)]) {
       const read = readWanted(text);
       expect(read.ok ? 'read' : read.error, text.slice(0, 40)).toMatch(/expected .*\.$/);
     }
   });
 
-  it('changes a running cluster where that takes it', () => {
+  it('applies to a running cluster only if every changed field allows it', () => {
     expect(canChangeLive(DEFAULT_CONFIG, { syncMicros: 5_000, window: 8 })).toBe(true);
     expect(canChangeLive(DEFAULT_CONFIG, { nodes: 3 })).toBe(false);
     expect(canChangeLive(DEFAULT_CONFIG, { switches: ['own-value'] })).toBe(false);

@@ -1,4 +1,4 @@
-// What is to be different in the other run: settings, and from when on. And as words that fit into an address, the options of the scenario language.
+// The configuration change of a what-if comparison, and its URL text, which uses the option syntax of the scenario language.
 import { refuse, type Result } from '../../../base/result.ts';
 import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
 import { FIELD_NAMES, FIELDS } from '../../../core/sim/fields.ts';
@@ -7,22 +7,22 @@ import { OPTION_NAMES, printValue, readOption, withOption } from '../../../core/
 import { attempt, printMicros, unfit } from '../../../core/scenario/words.ts';
 import { switchesOf } from '../../../core/sim/switches.ts';
 
-/** Fields of the configuration with their other values. */
+/** The configuration fields that differ in the alternative run. */
 export type Change = Partial<Config>;
 
-/** The settings of the other run. A window beyond α would not open: α follows (M3). */
+/** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window [M3]. */
 export function withChange(config: Config, change: Change): Config {
   const changed = { ...config, ...change };
   const switches = changed.switches.filter((name) => switchesOf(changed.protocol).includes(name));
   return { ...changed, switches, alpha: Math.max(changed.alpha, changed.window) };
 }
 
-/** What the change really changes. */
+/** Returns the fields whose values differ from `config`. */
 export function changedFields(config: Config, change: Change): readonly (keyof Config)[] {
   return (Object.keys(change) as (keyof Config)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
 }
 
-/** Whether a running world can change so; otherwise the other run must begin anew. */
+/** Whether the change can be applied to a running world. If not, the alternative run must start from the beginning. */
 export const canChangeLive = (config: Config, change: Change): boolean =>
   changedFields(config, change).every((name) =>
     name === 'nodeSyncMicros'
@@ -32,7 +32,7 @@ export const canChangeLive = (config: Config, change: Change): boolean =>
         : FIELDS[name].live && (name !== 'window' || change.window! <= config.alpha),
   );
 
-/** The inputs that change a running world so. */
+/** Returns the inputs that apply the change to a running world. */
 export function inputsOf(config: Config, change: Change): readonly Input[] {
   return changedFields(config, change).flatMap((name): Input[] => {
     if (name === 'switches') return [];
@@ -45,11 +45,11 @@ export function inputsOf(config: Config, change: Change): readonly Input[] {
   });
 }
 
-/** Whether an act sets what is to be different: in the other run it would take that back. */
+/** Whether the input sets a changed field, which would undo the change in the alternative run. */
 export const takesBack = (act: Input, change: Change): boolean =>
   (act.kind === 'set' && change[act.field] !== undefined) || (act.kind === 'set-node-sync' && change.nodeSyncMicros !== undefined);
 
-/** `sync=20ms window=1`. */
+/** Prints a change as options, such as `sync=20ms window=1`. */
 export function printChange(change: Change): string {
   const words = FIELD_NAMES.flatMap((f) => {
     const value = change[f];
@@ -60,7 +60,7 @@ export function printChange(change: Change): string {
   return [...words, ...own, ...broken].join(' ');
 }
 
-/** The other way round; refused with what was found and what was expected. */
+/** The inverse of `printConfigChange`. */
 export function readChange(text: string): Result<Change> {
   const words = text.split(/\s+/).filter((w) => w !== '');
   const read = attempt('What is to be different', () =>

@@ -1,19 +1,19 @@
-// Where two runs begin to differ: in what happens, whenever that is; and where nothing else differs, in when it happens. Leaders are compared in
-// their order, chosen entries slot by slot.
+// Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
+// order, and chosen entries slot by slot.
 import { nameOf, type Micros, type Slot } from '../../../base/units.ts';
 import { termsOf } from '../../../core/sim/terms.ts';
 import type { Account, Choice } from './account.ts';
 
 export interface Difference {
-  /** What happens differs, or only when. */
+  /** `what` if the outcomes differ, `when` if only the timing differs. */
   readonly in: 'what' | 'when';
-  /** When it shows in each run; null: there it does not happen. */
+  /** The time of the difference in each run, or null if the event does not occur in that run. */
   readonly at: readonly [Micros | null, Micros | null];
-  /** What there is in each, a few words. */
+  /** A short description for each run. */
   readonly says: readonly [string, string];
 }
 
-/** The first difference, by the earlier of its two times; null: there is none. */
+/** Returns the first difference, ordered by the earlier of its two times, or null. */
 export function firstDifference(a: Account, b: Account): Difference | null {
   const found = [...ofChecks(a, b), ...ofLeaders(a, b), ...ofSlots(a, b)];
   const earliest = (kind: Difference['in']): Difference | null =>
@@ -23,7 +23,7 @@ export function firstDifference(a: Account, b: Account): Difference | null {
   return earliest('what') ?? earliest('when');
 }
 
-/** When it begins, in either run. */
+/** The earlier of the difference's two times. */
 export const timeOf = ({ at: [a, b] }: Difference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
 
 function* ofChecks(a: Account, b: Account): Generator<Difference> {
@@ -44,7 +44,7 @@ function* ofLeaders(a: Account, b: Account): Generator<Difference> {
   }
 }
 
-// A slot that only one of them has come to is no difference yet.
+// A slot that is chosen in only one run so far is not a difference.
 function* ofSlots(a: Account, b: Account): Generator<Difference> {
   for (const [slot, x] of a.choices) {
     const y = b.choices.get(slot);

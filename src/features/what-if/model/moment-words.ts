@@ -1,5 +1,5 @@
-// What tells the moment of an act from others, as conditions: the most telling first. They speak of what is under way in the protocol, never of the
-// time, and name no node but where a message is meant, so that they mean the same in a run with other settings.
+// Candidate conditions that identify when an action happened, most distinctive first. They describe protocol activity, never time, and name
+// nodes only to identify a message, so they keep their meaning under other settings.
 import type { Slot } from '../../../base/units.ts';
 import type { Condition } from '../../../core/scenario/condition.ts';
 import type { ActDirective } from '../../../core/scenario/name-flight.ts';
@@ -10,11 +10,11 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 
 export interface MomentWords {
   readonly underWay: readonly Condition[];
-  /** Whether somebody leads; null: that does not matter. */
+  /** Whether the cluster has a leader, or null if that is irrelevant. */
   readonly led: Condition | null;
 }
 
-/** These are done when something is over, not in the middle of it. */
+/** Inputs whose timing does not depend on protocol activity in progress. */
 const AFTERWARDS: readonly Input['kind'][] = [
   'restart',
   'resume',
@@ -28,7 +28,7 @@ const AFTERWARDS: readonly Input['kind'][] = [
   'reconfigure',
 ];
 
-/** `world`: just before the act. */
+/** `world` is the state just before the action. */
 export function momentWords(act: ActDirective, world: AnyWorld): MomentWords {
   if (act.kind === 'message') return { underWay: [inFlight(act.pattern)], led: null };
   if (act.input.kind === 'go-on') return { underWay: [{ kind: 'violation', invariant: null }], led: null };
@@ -37,13 +37,13 @@ export function momentWords(act: ActDirective, world: AnyWorld): MomentWords {
   return { underWay: AFTERWARDS.includes(act.input.kind) ? [] : underWayIn(world), led };
 }
 
-/** What the clients have been answered so far: it only grows, so that it is reached once. */
+/** A condition on the number of client replies so far. That count never decreases, so the condition becomes true only once. */
 export function progressOf(world: AnyWorld): Condition | null {
   const count = world.sessions.reduce((sum, s) => sum + s.acknowledged, 0);
   return count === 0 ? null : { kind: 'acknowledged', count };
 }
 
-// An election before a vote, a question before its answer; of several slots the newest.
+// Message types in order of preference: elections before replication. Among several slots, the highest is used.
 const TELLING: readonly AnyMessageType[] = [
   'Promise',
   'Prepare',

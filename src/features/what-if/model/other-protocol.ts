@@ -1,5 +1,5 @@
-// A story for a cluster of the other protocol. Its messages and its log are different, so a condition such as “an Accept for slot 8 is under way” means
-// nothing there. Each act comes at the same virtual time instead. An act on a message waits for the message that does the same job.
+// Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
+// action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
 import type { Pattern } from '../../../core/scenario/pattern.ts';
 import type { AnyMessageType } from '../../../core/sim/messages/table.ts';
 import type { Step } from './story.ts';
@@ -13,7 +13,7 @@ const SAME_JOB: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
   ['TakeOver', 'TimeoutNow'],
 ];
 
-/** A message that has a slot is no heartbeat. */
+/** Requiring a slot excludes heartbeats. */
 const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };
 
 function counterpart({ type, slot, from, to, content }: Pattern): Pattern {

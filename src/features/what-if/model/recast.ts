@@ -1,17 +1,17 @@
-// Who plays whose part: what was done to the leader of one run is done to the leader of the other, whatever its name there; and a slot that was next in
-// one log is next in the other, whatever its number.
+// Maps nodes and slots between two runs. An action on the leader of one run applies to the leader of the other, whatever its ID, and slots
+// are shifted to the same relative log position.
 import { isClient, type NodeId } from '../../../base/units.ts';
 import type { Pattern } from '../../../core/scenario/pattern.ts';
 
-/** By the names of the first run, the names in the other; who is not in it keeps its name. */
+/** Maps node IDs in the original run to IDs in the alternative run. Unlisted nodes keep their IDs. */
 export type Cast = ReadonlyMap<NodeId, NodeId>;
 
-/** The fields of inputs, patterns and conditions that name nodes. */
+/** The fields of inputs, patterns and conditions that contain node IDs. */
 const NAMES: readonly string[] = ['node', 'to', 'from', 'who', 'where', 'members', 'groups'];
 
 export const playedBy = (cast: Cast, node: NodeId): NodeId => cast.get(node) ?? node;
 
-/** The input, pattern or condition with the nodes’ other names, and with messages for slots so much further on. */
+/** Returns the input, pattern or condition with node IDs mapped and message slots offset by `shift`. */
 export const recast = <T>(data: T, cast: Cast, shift = 0): T =>
   cast.size === 0 && shift === 0 ? data : (rename(data, cast, shift, false) as T);
 
@@ -29,13 +29,13 @@ function moveOn(p: Pattern | null, shift: number): Pattern | null {
   return p.lastSlot === undefined ? { ...p, slot } : { ...p, slot, lastSlot: Math.max(1, p.lastSlot + shift) };
 }
 
-/** The cast in which a node that the other run does not have, by the name that it would have there, is played by one that it has. */
+/** Maps the node that would map to `missing`, which the alternative run lacks, to the existing node `by`. */
 export function withUnderstudy(cast: Cast, missing: NodeId, by: NodeId): Cast {
   const node = [...cast].find(([, name]) => name === missing)?.[0] ?? missing;
   return new Map(cast).set(node, by);
 }
 
-/** The cast in which `node` is played by `by`; whoever was played by that one changes places with it. */
+/** Maps `node` to `by`, swapping with the node that was mapped to `by`. */
 export function withPart(cast: Cast, node: NodeId, by: NodeId): Cast {
   const before = playedBy(cast, node);
   if (before === by) return cast;

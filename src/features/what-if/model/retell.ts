@@ -1,5 +1,5 @@
-// A story told by another run: executed with other settings, each act is done when its condition holds there. What comes out is a run like every
-// other, and, where an act cannot take place, which and why.
+// Replays a what-if script under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
+// plus the actions that could not be performed and why.
 import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { exactSpan } from '../../../base/words.ts';
 import { Moment } from '../../../core/history/moment.ts';
@@ -11,15 +11,15 @@ import { inputsFor, isOnLink, nodeMissing } from './inputs-for.ts';
 import { recast, withPart, withUnderstudy, type Cast } from './recast.ts';
 import type { Step } from './story.ts';
 
-/** An act as it came in the other run. */
+/** An action that was performed in the alternative run. */
 export interface Done {
-  /** Its place in the story. */
+  /** The action's index in the script. */
   readonly step: number;
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
-/** An act that did not come, and a sentence why. */
+/** An action that could not be performed, with the reason. */
 export interface NotDone {
   readonly step: number;
   readonly why: string;
@@ -29,29 +29,29 @@ export interface Retold {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly done: readonly Done[];
-  /** There was nothing to do it to. */
+  /** Actions that had no target in the alternative run. */
   readonly skipped: readonly NotDone[];
-  /** The first act that cannot take place: there the story ends. Null: it was told to its end. */
+  /** The action at which the replay had to stop, or null if the script completed. */
   readonly ends: NotDone | null;
 }
 
-/** Where the story is taken up: everything before is as it was. */
+/** The fork point at which the replay starts. Earlier events are the same as in the original run. */
 export interface Opening {
   readonly moment: Moment;
   readonly journal: readonly JournalEntry[];
   readonly at: Micros;
-  /** What is set otherwise from here on. */
+  /** The inputs that apply the configuration change at the fork point. */
   readonly inputs: readonly Input[];
 }
 
-/** Events between two yields, and those that one act is waited for. */
+/** `MAX_WAIT_EVENTS` limits the wait for a single action. */
 const PIECE = 500;
 const MOST_EVENTS = 300_000;
-/** An act is waited for so many times as long as it took in the first run, and so long in any case. */
+/** The timeout for an action is this multiple of its wait in the original run, and at least `MIN_WAIT_MICROS`. */
 const PATIENCE = 10;
 const LEAST_WAIT: Micros = 5_000_000;
 
-/** The steps that are null are left out. Yields how many events are executed. */
+/** Skips null steps. Yields the number of events executed. */
 export function* retell(header: RunHeader, story: readonly (Step | null)[], opening?: Opening): Generator<EventNumber, Retold> {
   const teller = new Teller(opening ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] });
   const done: Done[] = [];
@@ -72,13 +72,13 @@ export function* retell(header: RunHeader, story: readonly (Step | null)[], open
 
 type Outcome = Omit<Done, 'step'> | { readonly why: string; readonly goesOn: boolean };
 
-/** One run under way. Used once. */
+/** Replays one script. Single use. */
 class Teller {
   readonly journal: JournalEntry[];
   private moment: Moment;
   private at: Micros;
   private cast: Cast = new Map();
-  /** The highest slot in any log after the last act; and by how much a slot of the story is further on here. */
+  /** The highest slot in any log after the last action. `shift` is the offset from the script's slots to this run's slots. */
   private reached: Slot;
   private shift = 0;
 
@@ -90,7 +90,7 @@ class Teller {
     this.reached = lastSlot(moment.world);
   }
 
-  /** Waits for the step’s moment and acts. */
+  /** Waits for the step's trigger, then performs its action. */
   *tell(step: Step): Generator<EventNumber, Outcome> {
     if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* this.goOn(step);
     if (step.sameTime === true) return yield* this.atSameTime(step);
@@ -129,7 +129,7 @@ class Teller {
     return { event, at: this.at };
   }
 
-  // Where no check fails, there is nothing to go on in spite of.
+  // A `go-on` action is skipped if no check fails in this run.
   private *goOn(step: Step): Generator<EventNumber, Outcome> {
     const { moment, at } = this;
     this.moment = moment.clone();
@@ -149,13 +149,13 @@ class Teller {
     return refused?.kind === 'refused' ? refused.why : null;
   }
 
-  /** Whoever leads here now plays the part of whoever led there; where nobody does, the parts stay. */
+  /** Maps the original run's leader to the current leader. Keeps the mapping if either run has no leader. */
   private castFor(leader: NodeId): Cast {
     const here = leadingNode(this.moment.world)?.id ?? 0;
     return leader === 0 || here === 0 ? this.cast : withPart(this.cast, leader, here);
   }
 
-  /** In a smaller cluster another follower takes the part of a node that is not there. Of a link or a message there is no other. */
+  /** In a smaller cluster, substitutes another follower for a missing node. Actions on links and messages get no substitute. */
   private replace(missing: NodeId, act: ActDirective): boolean {
     const leader = leadingNode(this.moment.world)?.id;
     const free = this.moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
@@ -170,7 +170,7 @@ class Teller {
     return missing;
   }
 
-  /** Executes events until the step’s condition holds; not even one where it holds already. A sentence: it does not come. */
+  /** Executes events until the step's condition holds; none if it already holds. Returns an error message if it never does. */
   private *until(step: Step, patience: Micros): Generator<EventNumber, string | null> {
     const from = this.at;
     const first = this.moment.event;
@@ -187,7 +187,7 @@ class Teller {
     return null;
   }
 
-  /** Lets the step’s time pass, and then so many events of that instant; but no longer than its condition holds. */
+  /** Waits for the step's delay, then for `step.then` events at that instant. Stops early before the condition would cease to hold. */
   private *pass(step: Step): Generator<EventNumber, void> {
     const from = { moment: this.moment.clone(), at: this.at };
     const end = this.at + step.after;
@@ -208,20 +208,20 @@ class Teller {
     while ((this.journal.at(-1)?.event ?? -1) >= event) this.journal.pop();
   }
 
-  // Past a check that fails too: what comes of it is what one wants to see.
+  // Continues past a violation, because its consequences are part of the comparison.
   private step(): void {
     if (this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
     this.moment.step(this.journal);
     this.at = this.moment.at;
   }
 
-  /** `before`: no event has come yet since the act before. */
+  /** `before` is true if no event has occurred since the previous action. */
   private holds(step: Step, before: boolean): boolean {
     const { record, world, violation } = this.moment;
     return holds(this.there(step), before ? null : record, world, violation);
   }
 
-  /** The step’s condition in this run’s own names. */
+  /** Maps the step's condition to this run's node IDs and slots. */
   private there({ when, leader, own }: Step): Condition {
     return recast(when!, this.castFor(leader), own === true ? 0 : this.shift);
   }

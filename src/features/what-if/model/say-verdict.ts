@@ -1,4 +1,5 @@
-// The clauses of a verdict in sentences. “This run” is the one that the story is from; the other is told of first, since it is what was asked for.
+// Describes the findings of a what-if comparison. "This run" is the original run. The alternative run is mentioned first because the user
+// asked about it.
 import { grouped, formatTime, nameOf } from '../../../base/units.ts';
 import { formatSpan, plural } from '../../../base/words.ts';
 import { printOperation } from '../../../protocols/common/entry.ts';
@@ -36,14 +37,14 @@ export function sayClause(c: Clause, story: Story): string {
   }
 }
 
-/** “In this run a no-op is chosen in slot 8, at 560.114 ms; in the other w=76 is, at 174.302 ms”: to the microsecond, since they may be close. */
+/** Describes the first difference between the runs. Times have microsecond precision because they may be close. */
 export function sayDifference({ in: kind, at: [here, there], says }: Difference): string {
   const when = (at: number | null): string => (at === null ? '' : `, at ${formatTime(at)} ms`);
   if (kind === 'when') return `In both runs ${says[0]}: in this run at ${formatTime(here!)} ms, in the other at ${formatTime(there!)} ms.`;
   return `In this run ${says[0]}${when(here)}; in the other ${says[1]}${when(there)}.`;
 }
 
-/** Where there is no clause. */
+/** Shown when the comparison has no findings. */
 export const NOTHING_DIFFERS = 'What came of it is the same in both runs.';
 
 const elected = (n: number): string => (n === 0 ? 'no leader was elected' : n === 1 ? '1 leader was elected' : `${n} leaders were elected`);
@@ -66,7 +67,7 @@ function sayFates([here, there]: Pair<Fate>): string {
   return a === b ? `In both runs ${what} ${b}.` : `In the other run ${what} ${b}. In this run it ${a}.`;
 }
 
-// “was acknowledged and survived, because n3 reported its vote”
+// Example: "was acknowledged and survived, because n3 reported its vote".
 function sayFate({ answeredAt, end, rescue }: Fate): string {
   const answered = answeredAt !== null;
   if (end === 'open') return answered ? 'was acknowledged, but is not decided yet' : 'was never answered';

@@ -1,5 +1,4 @@
-// When an act of a story comes, in plain words: “When an Accept for slot 8 is under way, 5.57 ms later”. The words of the scenario language, which a
-// person can change, are whenText (story.ts).
+// Describes in English when a script action happens. For the editable scenario syntax, see `printTriggerCondition`.
 import { nameOf } from '../../../base/units.ts';
 import { formatSpan, joinWords, plural } from '../../../base/words.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
@@ -14,7 +13,7 @@ export function sayWhen({ when, after }: Pick<Step, 'when' | 'after'>): string {
   return `When ${sayCondition(when)}${later === '' ? '' : `, ${later}`}`;
 }
 
-/** `for slot 8 from n5 to n1`, or ''. */
+/** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
 export function sayWhich({ type, slot, from, to }: Pattern): string {
   const t = termsOf({ protocol: protocolOfMessage(type) });
   return [
@@ -24,7 +23,7 @@ export function sayWhich({ type, slot, from, to }: Pattern): string {
   ].join('');
 }
 
-/** Those that are derived from a run; a person’s own are quoted. */
+/** Describes the kinds of condition that are derived from a run. Other conditions, written by the user, are quoted. */
 function sayCondition(c: Condition): string {
   switch (c.kind) {
     case 'in-flight': {

@@ -1,4 +1,4 @@
-// A story means the same where nothing else is different: told again with the same settings it is the same run, to the byte.
+// Replaying a script with unchanged settings must reproduce the original journal exactly.
 import { describe, expect, it } from 'vitest';
 import { drain } from '../../../core/history/searching.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
@@ -13,8 +13,8 @@ import { randomRun, readyWorld, storyOf } from './testing.ts';
 import { toScenario } from './to-scenario.ts';
 
 const told = ({ header, journal, events }: Course, story = storyOf({ header, journal, events })) => drain(retell(header, story));
-describe('a story', () => {
-  it('told again with the same settings is the same run: ready worlds', () => {
+describe('what-if script', () => {
+  it('reproduces every built-in scenario when replayed with the same settings', () => {
     for (const world of WORLDS) {
       const course = readyWorld(world.text);
       const again = told(course);
@@ -23,7 +23,7 @@ describe('a story', () => {
     }
   });
 
-  it('told again with the same settings is the same run: whatever was done', { tags: ['slow'] }, () => {
+  it('reproduces random runs when replayed with the same settings', { tags: ['slow'] }, () => {
     for (let seed = 1; seed <= 40; seed++) {
       const course = randomRun(seed);
       const again = told(course);
@@ -32,7 +32,7 @@ describe('a story', () => {
     }
   });
 
-  it('says when each act comes, in words of the scenario language', () => {
+  it("describes each action's trigger and prints it in the scenario language", () => {
     const course = readyWorld(WORLDS.find((w) => w.id === 'leader-dies')!.text);
     for (const step of storyOf(course)) {
       expect(sayAct(step)).toMatch(/^[A-Z]/);
@@ -41,7 +41,7 @@ describe('a story', () => {
     }
   });
 
-  it('of Raft is told in Raft’s words', () => {
+  it('uses Raft terminology for a Raft run', () => {
     const text =
       'cluster 3 exact protocol=raft\ntimeout n1\nrun until in flight 1 AppendEntries 1 n1 -> n2\ndrop AppendEntries 1 n1 -> n2\nrun 1ms';
     const drop = storyOf(readyWorld(text)).at(-1)!;
@@ -54,7 +54,7 @@ describe('a story', () => {
     expect(toScenario(reordered, storyOf(course), 'Race')).toEqual({ ok: true, value: expect.not.stringContaining('different time') });
   });
 
-  it('is a scenario that runs', () => {
+  it('converts to a scenario that runs', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const course = randomRun(seed);
       const text = toScenario(course, storyOf(course), 'What I did');
@@ -65,15 +65,15 @@ describe('a story', () => {
   });
 });
 
-describe('the cast', () => {
-  it('gives a node’s part to another, whose own part goes to the first', () => {
+describe('role mapping', () => {
+  it('swaps the roles of two nodes', () => {
     const cast = withPart(new Map(), 1, 2);
     expect([1, 2, 3].map((n) => playedBy(cast, n))).toEqual([2, 1, 3]);
     const next = withPart(cast, 3, 1);
     expect([1, 2, 3].map((n) => playedBy(next, n))).toEqual([2, 3, 1]);
   });
 
-  it('renames nodes, and nothing else', () => {
+  it('maps node IDs and leaves other numbers unchanged', () => {
     const cast = withPart(new Map(), 1, 2);
     expect(recast({ kind: 'crash', node: 1, keeps: 1 }, cast)).toEqual({ kind: 'crash', node: 2, keeps: 1 });
     expect(recast({ kind: 'partition', groups: [[1, 3], [2]] }, cast)).toEqual({ kind: 'partition', groups: [[2, 3], [1]] });

@@ -1,5 +1,5 @@
-// The story of a run: what was done in it, each act with the condition at which it came, so that the same can happen in another run. A condition
-// holds for the first time there since the act before. Data, and its words.
+// A what-if script lists the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
+// triggered when its condition first holds after the previous action.
 import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { formatSpan } from '../../../base/words.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
@@ -10,36 +10,36 @@ import { describeInput } from '../../../core/narration/say-input.ts';
 import { sayWhich } from './say-when.ts';
 
 export interface Step {
-  /** Null: nothing is waited for but time. */
+  /** The trigger condition, or null if the step only waits for time to pass. */
   readonly when: Condition | null;
-  /** So long after that, as long as it holds. */
+  /** Delay after the trigger. It ends early if the condition stops holding. */
   readonly after: Micros;
-  /** So many events of that very instant come first. */
+  /** Number of events at the same instant that precede the action. */
   readonly then: number;
   readonly act: ActDirective;
-  /** When it was done in the run that the story is from, and how long after the act before. */
+  /** The action's event number and time in the original run, and the time since the previous action. */
   readonly event: EventNumber;
   readonly at: Micros;
   readonly waited: Micros;
-  /** The highest slot in any log after the last act that came before this moment: what the step says of slots is counted from there. */
+  /** The highest slot in any log after the last earlier action. Slots in this step are relative to it. */
   readonly slot: Slot;
-  /** A person has written the condition: its slots are meant as they stand. */
+  /** Set if the user wrote the condition. Its slots are then absolute. */
   readonly own?: true;
-  /** It comes at `at`, or as soon after as its condition holds. Where it cannot, the story goes on without it. */
+  /** Perform the action at `at`, or as soon afterward as its condition holds. Skip the action if that is not possible. */
   readonly sameTime?: true;
-  /** Who led then (0: nobody), and how many nodes there were. */
+  /** The leader (0 if none) and the cluster size at the time of the action. */
   readonly leader: NodeId;
   readonly nodes: number;
-  /** The run came with it: no person did it. */
+  /** True if the action came from the run's scenario and not from the user. */
   readonly scripted: boolean;
 }
 
 export type Story = readonly Step[];
 
-/** Done to the leader, they are done to whoever leads in the other run. */
+/** When these inputs target the leader, they apply to the leader of the alternative run. */
 const ON_LEADERS: readonly Input['kind'][] = ['crash', 'pause', 'isolate'];
 
-/** The act, as one would tell it: “Crash n5, the leader”, “Drop the Accept for slot 8 from n5 to n1”. */
+/** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */
 export function sayAct({ act, leader }: Pick<Step, 'act' | 'leader'>): string {
   if (act.kind === 'input') {
     const { input } = act;
@@ -51,5 +51,5 @@ export function sayAct({ act, leader }: Pick<Step, 'act' | 'leader'>): string {
   return `${act.act[0]!.toUpperCase()}${act.act.slice(1)} ${which} ${act.pattern.type}${sayWhich(act.pattern)}${by}`;
 }
 
-/** The condition in the words of a scenario, as a person may change it; '' where there is none. */
+/** Prints the trigger in the scenario language, for the user to edit. Returns an empty string if the step has none. */
 export const whenText = ({ when }: Pick<Step, 'when'>): string => (when === null ? '' : printCondition(when));

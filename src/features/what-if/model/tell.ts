@@ -1,5 +1,6 @@
-// The story of a run, derived from its journal: the run is executed again, and for each act a condition is looked for that held when it was done and
-// had not held since the act before. Each stretch is executed twice: to see the moment of the act, and to see when its conditions began to hold.
+// Derives a what-if script by replaying a run's journal. For each action, it finds a condition that held at the action and had not held
+// earlier since the previous action. Each interval is executed twice: once to get the state at the action, and once to find when the
+// candidate conditions became true.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { holds, type Condition } from '../../../core/scenario/condition.ts';
@@ -12,14 +13,13 @@ import { allAtOnce } from './all-at-once.ts';
 import { momentWords, progressOf } from './moment-words.ts';
 import type { Step, Story } from './story.ts';
 
-/** A longer run would take more than some ten seconds. */
+/** Longer runs would take too long to process (over about ten seconds). */
 export const MOST_EVENTS = 600_000;
-/** Who leads tells a moment if that is new: for so many round trips at most. */
+/** A leadership condition is preferred as a trigger only if it became true within this many round trips. */
 const ROUND_TRIPS = 10;
-/** Events between two yields. */
 const PIECE = 500;
 
-/** Yields how many events are executed. Acts that could not take effect changed nothing, and are left out. */
+/** Yields the number of events executed. Rejected inputs changed nothing and are omitted. */
 export function* tellStory({ header, journal, events }: Course): Generator<EventNumber, Story> {
   const story: Step[] = [];
   const moment = Moment.first(header);
@@ -56,7 +56,10 @@ export function* tellStory({ header, journal, events }: Course): Generator<Event
   return story;
 }
 
-/** Each alone; then what is under way together with what had been reached; then that alone. */
+/**
+ * Lists the candidates in order of preference: each single condition, each activity condition combined with the reply count, then the reply
+ * count alone.
+ */
 function candidatesOf(act: ActDirective, { world }: Moment): readonly Condition[] {
   const { underWay, led } = momentWords(act, world);
   const progress = progressOf(world);
@@ -65,15 +68,15 @@ function candidatesOf(act: ActDirective, { world }: Moment): readonly Condition[
   return [...alone, ...underWay.map((c): Condition => ({ kind: 'all', of: [progress, c] })), progress];
 }
 
-/** What lies between an act and the next. */
+/** The interval between two actions. */
 interface Stretch {
   readonly start: Moment;
   readonly from: Micros;
   readonly entry: JournalEntry;
   readonly candidates: readonly Condition[];
-  /** Who leads must not have led for longer, where something else tells the moment. */
+  /** Maximum age of a leadership condition when another trigger is available. */
   readonly near: Micros;
-  /** The condition may have held from the beginning. */
+  /** Whether a condition may already hold at the start of the interval. */
   readonly already: boolean;
 }
 
@@ -83,13 +86,13 @@ interface Found {
   readonly then: number;
 }
 
-/** The first candidate that holds at the end for the first time since the beginning; where there is none, the time since then counts. */
+/** Returns the first candidate that became true once and still holds at the end of the interval. Falls back to the elapsed time. */
 function* whenOf(
   { start, from, entry, candidates, near, already }: Stretch,
   journal: readonly JournalEntry[],
 ): Generator<EventNumber, Found> {
   const moment = start.clone();
-  /** Events so far of the instant at which the act came. */
+  /** Number of events so far at the action's timestamp. */
   let instant = 0;
   let left = candidates
     .map((when) => ({ when, is: holds(when, null, moment.world, moment.violation), since: from, instant: 0 }))
@@ -99,7 +102,7 @@ function* whenOf(
     if (moment.at === entry.at) instant++;
     for (const c of left) {
       const is = holds(c.when, record, moment.world, moment.violation);
-      // One that has held and ended cannot come for the first time.
+      // Discard a condition that held and then stopped holding: it would trigger too early.
       if (!is && c.is) left = left.filter((other) => other !== c);
       else if (is && !c.is) Object.assign(c, { is, since: moment.at, instant });
     }

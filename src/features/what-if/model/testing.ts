@@ -1,4 +1,3 @@
-// For the tests of this folder: runs in which something is done at moments that a seed chooses, and both sides of a comparison executed to their end.
 import { between, makeStream, pick, type Stream } from '../../../base/prng.ts';
 import { drain } from '../../../core/history/searching.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
@@ -9,7 +8,7 @@ import { courseOf, type Course } from '../../../core/trace/exports/executed.ts';
 import type { Story } from './story.ts';
 import { tellStory } from './tell.ts';
 
-/** A short run with up to six acts. No checkpoints: the disks keep every vote. */
+/** Generates a short run with up to six random actions. Checkpoints are disabled so that the disks keep every vote. */
 export function randomRun(seed: number): Course {
   const stream = makeStream(seed, 'what if');
   const nodes = pick(stream, [3, 3, 5]);
@@ -56,7 +55,7 @@ function randomAct(stream: Stream, { shown: { world } }: Timeline): Input {
 
 export const storyOf = (course: Course): Story => drain(tellStory(course));
 
-/** A scenario as the run that a person has who opens it. */
+/** Returns the run that a user gets by opening the scenario. */
 export function readyWorld(text: string): Course {
   const opened = openScenario(text);
   if (!opened.ok) throw new Error(opened.error);

@@ -1,5 +1,5 @@
-// What was done in a run as a scenario: its cluster, and each act at the condition at which it came. It is run before it is given out, so that it says
-// truly whether it gives the same events.
+// Exports a what-if script as a scenario: the cluster, then each action with its trigger. The scenario is executed first, and gets a
+// comment if its timing differs from the original run.
 import { sameJson } from '../../../base/json.ts';
 import { refuse, type Result } from '../../../base/result.ts';
 import { withEngine } from '../../../core/scenario/engine-line.ts';
@@ -9,7 +9,7 @@ import { attempt, printMicros } from '../../../core/scenario/words.ts';
 import type { Course } from '../../../core/trace/exports/executed.ts';
 import { whenText, type Step, type Story } from './story.ts';
 
-/** Refused where the run has something that a scenario has no words for. */
+/** Fails if the scenario language cannot express the run. */
 export function toScenario({ header, journal, events }: Course, story: Story, title: string): Result<string> {
   const written = attempt('The run', () => [`title ${title}`, ...printHeader(header), '', ...story.flatMap(linesOf), '']);
   if (!written.ok) return written;

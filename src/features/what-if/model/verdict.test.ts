@@ -1,5 +1,5 @@
-// Verdicts on random pairs of runs. Each clause is held against both runs by other means: their journals are executed again by a bare world, and what the
-// clause says is counted there, or read off the disks.
+// Compares random pairs of runs and verifies each finding independently, by replaying both journals in a plain world and counting events or
+// reading the disks.
 import { describe, expect, it } from 'vitest';
 import { makeStream, pick } from '../../../base/prng.ts';
 import type { Micros } from '../../../base/units.ts';
@@ -39,7 +39,7 @@ function ask(course: Course, change: Change): Answer {
   return answer.value;
 }
 
-/** What a bare execution of one side shows. */
+/** The result of replaying one run without the comparison code. */
 interface Bare {
   readonly records: readonly EventRecord[];
   readonly world: World;
@@ -63,7 +63,7 @@ function bare({ sides, until }: Answer, side: 0 | 1): Bare {
 const answers = ({ records }: Bare) =>
   records.flatMap((r) => r.worldNotes.filter((n) => n.kind === 'answered').map((n) => ({ ...n, at: r.at })));
 
-/** Between two answers, or after the last: from when on somebody has waited for one that comes later. */
+/** The longest period without replies during which some client was waiting. */
 function longestSilence(b: Bare, until: Micros): Micros {
   const led = b.records.find((r) => r.notes.some((n) => n.kind === 'lead'))!.at;
   const answered = answers(b);
@@ -129,8 +129,8 @@ function check(clause: Clause, answer: Answer, both: readonly [Bare, Bare]): voi
   }
 }
 
-describe('the verdict on two runs', () => {
-  it('says of random pairs only what is so in both', { tags: ['slow'] }, () => {
+describe('comparing two runs', () => {
+  it('reports only true findings for random pairs of runs', { tags: ['slow'] }, () => {
     const told = new Map<Clause['kind'], number>();
     for (let seed = 1; seed <= 60; seed++) {
       const course = randomRun(seed);
@@ -145,19 +145,19 @@ describe('the verdict on two runs', () => {
         expect(sayClause(clause, answer.story), `seed ${seed}`).toMatch(/^[A-Z].*\.$/s);
       }
     }
-    // A check that has never looked at anything proves nothing.
+    // Make sure that each kind of finding was exercised.
     for (const kind of ['ends', 'violation', 'fate', 'elections', 'silence', 'pace', 'messages'] as const)
       expect(told.get(kind) ?? 0, kind).toBeGreaterThan(0);
   });
 
-  it('tells why an acknowledged write survived a crash', () => {
+  it('explains why an acknowledged write survived a crash', () => {
     const answer = ask(readyWorld(WORLDS.find((w) => w.id === 'leader-dies')!.text), { syncMicros: 5_000 });
     const fate = answer.verdict.find((c) => c.kind === 'fate');
     expect(fate === undefined ? '' : sayClause(fate, answer.story)).toMatch(/because n\d .*(reported|voted)/);
     expect(printOperation(fate!.found[0].operation)).not.toBe('');
   });
 
-  it('names what limits', () => {
+  it('names the bottleneck', () => {
     const course = readyWorld('title Busy\ncluster n1 n2 n3 clients=16 think=0 delay=1ms jitter=0 window=32 alpha=32\nrun 1s');
     const pace = ask(course, { window: 1 }).verdict.find((c) => c.kind === 'pace');
     expect(sayClause(pace!, [])).toMatch(/times slower.*the window is now the limit\.$/);

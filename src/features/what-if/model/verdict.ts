@@ -1,5 +1,5 @@
-// What came of the same story in two runs, as clauses: each is a fact of both runs that can be checked in them, the most telling first. A pure function of
-// what was read off their events.
+// Compares the results of the same script in two runs. Produces verifiable findings, most significant first. A pure function of the data
+// collected from the runs' events.
 import type { Micros } from '../../../base/units.ts';
 import { printOperation } from '../../../protocols/common/entry.ts';
 import type { Config, ProtocolName } from '../../../core/sim/config.ts';
@@ -7,41 +7,41 @@ import type { Violation } from '../../../core/sim/events.ts';
 import { limitOf, type Limit } from '../../../core/metrics/model.ts';
 import type { Account, Fate } from './account.ts';
 
-/** One run, followed to its end. */
+/** The results of one completed run. */
 export interface Told {
   readonly config: Config;
   readonly account: Account;
   readonly violation: Violation | null;
-  /** It stands still, before the other's end. */
+  /** True if the run halted before the end of the comparison. */
   readonly stopped: boolean;
 }
 
-/** Of each pair, the first is of the run that the story is from. */
+/** One finding of a what-if comparison. In each pair, the first value belongs to the original run. */
 export type Clause =
-  /** The act in this place of the story cannot take place in the other run. */
+  /** The action at this script index cannot be performed in the alternative run. */
   | { readonly kind: 'ends'; readonly step: number; readonly why: string }
-  /** So many acts had nothing to be done to in the other protocol. */
+  /** The number of actions that had no target in the other protocol. */
   | { readonly kind: 'skipped'; readonly acts: number }
-  /** Two protocols: what each gave its clients, also where it is the same. */
+  /** For runs of different protocols: a summary of each, even if they are equal. */
   | { readonly kind: 'protocols'; readonly found: Pair<Summary> }
-  /** A check fails in one of them, or another one in each. */
+  /** A check fails in only one run, or different checks fail in the two runs. */
   | { readonly kind: 'violation'; readonly found: Pair<Violation | null> }
   | { readonly kind: 'fate'; readonly found: Pair<Fate> }
-  /** How often a node came to lead. */
+  /** Number of leaders elected. */
   | { readonly kind: 'elections'; readonly found: Pair<number> }
-  /** The longest time for which somebody waited and nobody was answered, where it is more than an election time-out. */
+  /** The longest period without replies to waiting clients, if it exceeds an election timeout. */
   | { readonly kind: 'silence'; readonly found: Pair<Micros> }
-  /** Answers in the same virtual time, and what keeps the other run from more. */
+  /** Replies in the same virtual time, and each run's bottleneck. */
   | { readonly kind: 'pace'; readonly found: Pair<number>; readonly limits: Pair<Limit | null> }
-  /** How long half of the answers take, where there are too few to speak of a pace. */
+  /** Median latency. Reported when there are too few replies to compare throughput. */
   | { readonly kind: 'latency'; readonly found: Pair<Micros> }
-  /** Messages of both phases for a command. */
+  /** Phase 1 and Phase 2 messages per command. */
   | { readonly kind: 'messages'; readonly found: Pair<number> };
 
 export interface Summary {
   readonly protocol: ProtocolName;
   readonly answered: number;
-  /** The median; null: nothing was answered. */
+  /** Median latency, or null if there were no replies. */
   readonly latency: Micros | null;
   readonly silence: Micros;
   readonly elections: number;
@@ -57,9 +57,9 @@ const summaryOf = ({ config, account: { meter, silence, elected } }: Told): Summ
 
 export type Pair<T> = readonly [T, T];
 
-/** Fewer answers say nothing of a pace. */
+/** Minimum number of replies needed to compare throughput. */
 const LEAST_ANSWERS = 10;
-/** Less than this is not worth a word: by how much more often, longer, dearer. */
+/** Values that differ by less than this ratio are not reported. */
 const TELLING = 1.15;
 
 export function verdictOf(a: Told, b: Told, ends: { readonly step: number; readonly why: string } | null, skipped = 0): readonly Clause[] {
@@ -71,7 +71,7 @@ export function verdictOf(a: Told, b: Told, ends: { readonly step: number; reado
   if (a.config.protocol !== b.config.protocol) return [{ kind: 'protocols', found: [summaryOf(a), summaryOf(b)] }, ...clauses, ...fate];
   const rest = a.stopped || b.stopped ? [] : [...figures(a, b)];
   const faster = rest.filter((c) => c.kind === 'pace' && Math.max(...c.found) >= 2 * Math.min(...c.found));
-  // Where the write comes to the same in both, twice the pace tells more.
+  // If the write has the same outcome in both runs, a twofold throughput difference is more significant.
   const leading = fates !== null && endsAlike(fates) ? [...faster, ...fate] : [...fate, ...faster];
   return [...clauses, ...leading, ...rest.filter((c) => !faster.includes(c))];
 }
@@ -96,7 +96,10 @@ function* figures(a: Told, b: Told): Generator<Clause> {
 
 const differs = ([a, b]: Pair<number>): boolean => Math.max(a, b) > TELLING * Math.min(a, b);
 
-/** The write whose fate tells most: one that ends otherwise, a person’s own first; or one that a new leader saved. Null: none is worth a word. */
+/**
+ * Returns the most significant write: one with different outcomes (preferring the user's own), or one that a new leader proposed again.
+ * Null if there is none.
+ */
 function fatesOf(a: Account, b: Account): Pair<Fate> | null {
   let best: { readonly fates: Pair<Fate>; readonly weight: number } | null = null;
   for (const [name, x] of a.writes) {
@@ -108,7 +111,7 @@ function fatesOf(a: Account, b: Account): Pair<Fate> | null {
   return best?.fates ?? null;
 }
 
-// What was acknowledged and is lost weighs most. A write of the load that one run has only not come to yet tells nothing.
+// A write that was acknowledged and then lost ranks highest. A generated write that is merely undecided in one run is ignored.
 function weigh(x: Fate, y: Fate): number {
   const broken = [x, y].filter((f) => f.end === 'lost' && f.answeredAt !== null).length;
   const decided = x.end !== 'open' && y.end !== 'open';

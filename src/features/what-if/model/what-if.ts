@@ -1,4 +1,5 @@
-// What if: the story of a run told again with other settings, both runs followed to the same virtual time, and what came of each. In pieces.
+// Runs a what-if comparison incrementally: replays a run's script under other settings, executes both runs to the same virtual time and
+// compares the results.
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Moment } from '../../../core/history/moment.ts';
@@ -17,31 +18,31 @@ import { verdictOf, type Clause, type Pair, type Told } from './verdict.ts';
 
 export interface Ask {
   readonly course: Course;
-  /** What was done in it (tell.ts). */
+  /** The actions of the original run (see derive-script.ts). */
   readonly story: Story;
   readonly change: Change;
-  /** From which event on it is otherwise; 0: from the beginning. */
+  /** The event from which the change applies. 0 means from the start. */
   readonly from: EventNumber;
-  /** Conditions that a person put in the place of the derived ones, by their place in the story: the act comes as soon as they hold. */
+  /** User-written triggers that replace the derived ones, keyed by script index. The action is performed as soon as its trigger holds. */
   readonly whens: ReadonlyMap<number, Condition>;
-  /** Who else sees the events of each run. */
+  /** Additional observers of each run's events. */
   readonly observers?: Pair<Pick<Observer, 'onEvent'>>;
 }
 
 export interface Answer {
   readonly story: Story;
-  /** Places in the story of acts that would take the change back, and are left out. */
+  /** Script indexes of the actions that are omitted because they would undo the change. */
   readonly leftOut: readonly number[];
   readonly retold: Retold;
-  /** The run that the story is from, and the other. */
+  /** The original run and the alternative run. */
   readonly sides: Pair<Side>;
-  /** Both are followed up to here. */
+  /** The virtual time up to which both runs are executed. */
   readonly until: Micros;
   readonly difference: Difference | null;
   readonly verdict: readonly Clause[];
 }
 
-/** How far it is: in which of its parts, and how many events that has had. */
+/** The current phase of a comparison and the number of events executed in that phase. */
 export interface Progress {
   readonly part: 'retelling' | 'following';
   readonly events: EventNumber;
@@ -85,7 +86,7 @@ function* telling<T>(part: Progress['part'], work: Generator<EventNumber, T>): G
   }
 }
 
-// From a moment on only what a running world takes can be otherwise.
+// A comparison that forks mid-run can only change settings that a running world accepts.
 function openingAt(moment: Moment, { journal }: Course, change: Change): Opening | string {
   const { config } = moment.world;
   if (!canChangeLive(config, change)) return 'A running cluster does not take this change; expected it from the beginning on.';
@@ -99,7 +100,7 @@ const toldBy = ({ timeline, account }: Side): Told => ({
   stopped: timeline.stopped() !== null,
 });
 
-/** After the last act, what follows from it is waited for: an election, and what clients then hear. */
+/** The comparison continues after the last action, long enough for an election and the client replies that follow. */
 function endOf({ timeline }: Side, { done, header }: Retold, story: Story): Micros {
   const last = Math.max(story.at(-1)?.at ?? 0, done.at(-1)?.at ?? 0);
   const rest = Math.max(restOf(timeline.live.world.config), restOf(header.config));

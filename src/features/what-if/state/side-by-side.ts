@@ -1,4 +1,4 @@
-// “What if…” with the other protocol: the story of the run shown, on Multi-Paxos and on Raft.
+// Opens the what-if dialog to replay the run's actions on the other protocol.
 import { useChoices } from '../../../ui/state/choices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 

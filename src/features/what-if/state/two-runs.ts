@@ -1,5 +1,5 @@
-// Two runs under one time: one playhead, and a frame source for each picture. Whoever knows the runs is asked for moments, one at a time; while it
-// plays, a new one is asked for when something has happened in either. Knows no protocol and no worker.
+// Plays two runs with a shared playhead and a frame source each. Frames are requested from a provider one at a time, and during playback
+// only when either run reaches an event. Independent of protocol and worker.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -7,7 +7,7 @@ import { FrameSource } from '../../../ui/state/frame-source.ts';
 import { reportDisplayError } from '../../../ui/state/run-state.ts';
 import { browserFrames, pacedFrames } from '../../../ui/state/paced-frames.ts';
 
-/** Both runs at one time; until `nextAt` nothing happens in either. Null: they are at their end. */
+/** Frames of both runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
 export interface TwoMoments {
   readonly at: Micros;
   readonly nextAt: Micros | null;
@@ -19,9 +19,9 @@ export type MomentQuestion =
   | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
 
 interface TwoRunsState {
-  /** For React, less often than they are painted. Null: not there yet. */
+  /** Frames for React, updated less often than they are painted. Null until loaded. */
   readonly frames: readonly [Frame | null, Frame | null];
-  /** The moment that they are of. */
+  /** Virtual time of `frames`. */
   readonly at: Micros;
   readonly playing: boolean;
   readonly speed: number;
@@ -35,7 +35,7 @@ export const sources: readonly [FrameSource, FrameSource] = [new FrameSource(), 
 
 const MICROS_PER_MILLI = 1000;
 
-/** The playhead stands at `at`, or was there at `since` (real ms) and plays. */
+/** Playhead position `at`. During playback, `since` is the real time in ms at which the playhead was there. */
 const head = { at: 0, since: 0 };
 const talk: { ask: ((question: MomentQuestion) => void) | null; waits: boolean; next: MomentQuestion | null; last: TwoMoments | null } = {
   ask: null,
@@ -44,7 +44,7 @@ const talk: { ask: ((question: MomentQuestion) => void) | null; waits: boolean; 
   last: null,
 };
 
-/** Shows two runs from `at` on. `ask`: gets the questions; each is answered by `showMoments`. */
+/** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveFramePair`. */
 export function beginTwoRuns(until: Micros, at: Micros, speed: number, ask: (question: MomentQuestion) => void): void {
   sources.forEach((source, i) =>
     source.connect({
@@ -66,7 +66,7 @@ export function endTwoRuns(): void {
   useTwoRuns.setState(NOTHING);
 }
 
-/** The answer to the last question. */
+/** Delivers the reply to the pending frame request. */
 export function showMoments(moments: TwoMoments): void {
   if (talk.ask === null) return;
   talk.waits = false;
@@ -79,7 +79,6 @@ export function showMoments(moments: TwoMoments): void {
   if (next !== null) question(next);
 }
 
-/** Where the playhead is. */
 export function headNow(): Micros {
   const { playing, speed, until } = useTwoRuns.getState();
   return playing ? Math.min(until, head.at + (performance.now() - head.since) * MICROS_PER_MILLI * speed) : head.at;
@@ -88,7 +87,7 @@ export function headNow(): Micros {
 export function playBoth(): void {
   const { until, playing } = useTwoRuns.getState();
   if (playing || talk.last === null) return;
-  // From the end it begins again.
+  // Restart from the beginning when at the end.
   if (head.at >= until) head.at = 0;
   head.since = performance.now();
   useTwoRuns.setState({ playing: true });
@@ -110,7 +109,7 @@ export function seekBoth(at: Micros): void {
   question({ type: 'show', at: within });
 }
 
-/** To just after the next event of either run, or after the one before. */
+/** Steps to the next or previous event in either run. */
 export function stepBoth(direction: 1 | -1): void {
   if (useTwoRuns.getState().playing) pauseBoth();
   question({ type: 'step', from: Math.round(head.at), direction });
@@ -122,7 +121,7 @@ export function setBothSpeed(speed: number): void {
   paint();
 }
 
-/** One at a time; of those that come meanwhile the newest is asked next. */
+/** Keeps one request in flight and queues only the newest of the others. */
 function question(q: MomentQuestion): void {
   if (talk.waits) talk.next = q;
   else if (talk.ask !== null) {

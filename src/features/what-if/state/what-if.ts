@@ -1,5 +1,5 @@
-// “What if…” as the page keeps it: what was done in the run shown, what is to be different, and what came of it. It has a worker of its own while its
-// dialog is open. Loaded with the dialog.
+// State of the what-if dialog: the run's actions, the settings to change, and the comparison result. A worker runs while the dialog is
+// open. Loaded with the dialog.
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
@@ -17,19 +17,19 @@ import { beginTwoRuns, endTwoRuns, showMoments } from './two-runs.ts';
 
 export interface WhatIfState {
   readonly change: Change;
-  /** Null: from the beginning. */
+  /** Event at which the change takes effect. Null means the start of the run. */
   readonly from: EventNumber | null;
-  /** How far the run had come when it was asked. */
+  /** Last event of the run when the comparison was requested. */
   readonly to: EventNumber | null;
-  /** Conditions that the person has changed, as written, by the act’s place in the story. */
+  /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
   readonly whens: Readonly<Record<number, string>>;
   readonly story: readonly ActFrame[] | null;
-  /** telling: what was done in the run is looked for. */
+  /** 'telling' means that the script of actions is being extracted from the run. */
   readonly stage: 'telling' | 'choosing' | 'comparing' | 'ready';
-  /** What is being done, with how many events so far. */
+  /** Description of the current phase, and the number of events processed. */
   readonly progress: { readonly says: string; readonly events: EventNumber } | null;
   readonly frame: WhatIfFrame | null;
-  /** Why there is nothing to show, a sentence; '' otherwise. */
+  /** Error message, or ''. */
   readonly error: string;
 }
 
@@ -48,10 +48,10 @@ const FIRST: WhatIfState = {
 export const useWhatIf = create<WhatIfState>()(() => FIRST);
 
 const job = new SideJob<ToWhatIf, FromWhatIf>(hear, (why) => fail(`The comparison stopped: ${why}.`));
-/** Rises with each opening and closing of the dialog. */
+/** Incremented whenever the dialog opens or closes, to discard stale async results. */
 const at = { turn: 0 };
 
-/** The dialog has opened: the run stands still, and its story is told. Where an address asks for a comparison, that is begun. */
+/** Pauses the run and extracts its script of actions. Also starts the comparison if the URL specifies one. */
 export async function openWhatIf(make = makeWhatIfWorker): Promise<void> {
   const turn = ++at.turn;
   const { whatIf: wanted } = useChoices.getState();
@@ -60,7 +60,7 @@ export async function openWhatIf(make = makeWhatIfWorker): Promise<void> {
     await engine.request('pause');
     const { text: trace } = await engine.request('save');
     const branch = useRunState.getState().run?.branches.find((b) => b.current)?.id;
-    if (turn !== at.turn) return; // closed meanwhile
+    if (turn !== at.turn) return; // The dialog was closed in the meantime.
     if (branch === undefined) return fail('No run is open yet.');
     useWhatIf.setState(({ to }) => ({ to: to ?? useRunState.getState().run!.tipEvent }));
     job.begin(make, { type: 'tell', trace, branch });
@@ -69,7 +69,7 @@ export async function openWhatIf(make = makeWhatIfWorker): Promise<void> {
   }
 }
 
-/** The dialog is gone, and all that it held. */
+/** Stops the worker and playback when the dialog closes. */
 export function closeWhatIf(): void {
   at.turn++;
   job.end();
@@ -85,7 +85,7 @@ export function changeWhatIf(change: Partial<Pick<WhatIfState, 'change' | 'from'
   useWhatIf.setState({ ...change, error: '' });
 }
 
-/** Back to the choices; what was compared is let go. */
+/** Discards the comparison and returns to the settings form. */
 export function chooseAgain(): void {
   endTwoRuns();
   setAddress('');
@@ -101,14 +101,14 @@ export function compare(): void {
   job.say({ type: 'compare', wanted });
 }
 
-/** The comparison as an address says it. A condition left empty or as it was is the derived one. */
+/** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
 function wantedText({ change, from, to, whens, story }: WhatIfState): string {
   const own = Object.entries(whens).filter(([step, text]) => text.trim() !== '' && text.trim() !== story?.[Number(step)]?.when);
   const acts = own.map(([step, text]) => `act ${Number(step) + 1}: ${text}`);
   return [printChange(change), ...(from === null ? [] : [`from ${from}`]), ...(to === null ? [] : [`to ${to}`]), ...acts].join('; ');
 }
 
-/** What was done, as a scenario, into the clipboard or a file; the other run, opened as one of its own. */
+/** Exports the script as a scenario (to the clipboard or a file), or opens the alternative run as a separate run. */
 export const write = (what: 'trace' | 'scenario'): void => job.say({ type: 'write', what });
 
 function hear(message: FromWhatIf): void {
@@ -132,7 +132,7 @@ function hear(message: FromWhatIf): void {
   }
 }
 
-/** Where the first difference shows, or at the moment of the page where there is none. */
+/** Shows the comparison at the first difference, or at the page's playhead if the runs do not differ. */
 function show(frame: WhatIfFrame): void {
   const { frame: shown, speed } = useRunState.getState();
   useWhatIf.setState({ frame, stage: 'ready', progress: null });
@@ -158,7 +158,7 @@ async function copyScenario({ name, text }: Extract<FromWhatIf, { type: 'written
       text: 'Paste it into a file, or onto this page to run it.',
     });
   } catch {
-    // No clipboard without https, or the person has said no.
+    // The clipboard requires HTTPS and the user's permission.
     downloadFile(name, new Blob([text], { type: 'text/plain' }));
   }
 }

@@ -1,5 +1,5 @@
-// What is to be different: the few settings that people ask about first, a rule, all the others behind one press; from when on; and what was done, with
-// the condition at which each act comes.
+// What-if setup form: the changed settings (common ones first), a rule to disable, when the change starts, and the actions to replay with
+// their conditions.
 import { useState } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -54,7 +54,7 @@ export function Choices() {
   );
 }
 
-/** What is as in the run is no difference. */
+/** Sets a field of the change, or removes it if the value matches the run. */
 function withField(change: Change, run: Config, name: FieldName, value: FieldValue): Change {
   const { switches: _rules, ...withoutRules } = change;
   // Each protocol has its own rules.

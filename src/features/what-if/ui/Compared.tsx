@@ -1,4 +1,4 @@
-// What came of the same story in both runs: the sentence, both clusters under one time, and each act’s time in either.
+// Result of a what-if replay: a summary, both clusters on a shared timeline, and the time of each action in both runs.
 import { formatTime } from '../../../base/units.ts';
 import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -43,7 +43,7 @@ export function Compared({ frame, change }: { readonly frame: WhatIfFrame; reado
   );
 }
 
-/** `sync latency 20 ms, window 1`. */
+/** Formats a change, as in `sync latency 20 ms, window 1`. */
 function sayChange(change: Change): string {
   return (Object.entries(change) as [keyof Config, unknown][])
     .map(([name, value]) => {

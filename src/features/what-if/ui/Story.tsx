@@ -1,4 +1,4 @@
-// What was done in the run, act by act: when each comes, in words, and the act. The condition behind the words can be changed.
+// Lists the run's actions with the condition that triggers each in the replay. The conditions are editable.
 import { useState } from 'react';
 import { Pencil, Undo2 } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -97,7 +97,7 @@ function OwnCondition({ act, place, busy }: ActProps) {
   );
 }
 
-/** Null: as derived from the run. */
+/** Overrides an action's condition. Null restores the condition derived from the run. */
 function setWhen(place: number, when: string | null): void {
   const { [place]: _, ...rest } = useWhatIf.getState().whens;
   changeWhatIf({ whens: when === null ? rest : { ...rest, [place]: when } });

@@ -1,4 +1,4 @@
-// Two clusters side by side, each painted from its own frames under the same time; on a phone one of them at a time. Knows frames, and no protocol.
+// Shows two clusters side by side, or one at a time on phones, each painted from its own frames at a shared time. Protocol-independent.
 import { useRef, useState } from 'react';
 import { sources, useTwoRuns } from '../state/two-runs.ts';
 import type { Frame } from '../../../core/view/frame.ts';

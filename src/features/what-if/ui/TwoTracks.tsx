@@ -1,5 +1,4 @@
-// One time for two runs: their tracks one above the other, each with who led and what happened, the first difference, and one playhead. Play, pause, step
-// and scrub move both.
+// Timeline for two runs: stacked tracks with leaders, markers and the first difference, and one playhead that controls both.
 import { useEffect, useLayoutEffect, useRef, type PointerEvent } from 'react';
 import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
 import { formatTime, type Micros } from '../../../base/units.ts';
@@ -77,7 +76,7 @@ function ToDifference({ at }: { readonly at: Micros }) {
   );
 }
 
-/** Written by a painter alone. */
+/** Only the painter writes this element's text. */
 function Time() {
   const ref = useRef<HTMLSpanElement>(null);
   useLayoutEffect(
@@ -95,10 +94,10 @@ function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until
   const head = useRef<HTMLDivElement>(null);
   const { width, rem } = useWidth(box);
   useEffect(() => {
-    // “Compare” was pressed last, and is gone: the keys for time are for both runs now.
+    // The focused "Compare" button has just unmounted. Take focus so that the playback keys control both runs.
     if (document.activeElement === document.body || document.activeElement?.role === 'dialog') box.current?.focus({ preventScroll: true });
   }, []);
-  // While they play it stands still: a screen reader would say every change.
+  // Frozen during playback, because a screen reader would announce every change.
   const at = useTwoRuns((s) => (s.playing ? null : s.at));
   const x: X = (time) => (time / Math.max(1, until)) * width;
   useLayoutEffect(
@@ -144,7 +143,7 @@ function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until
 
 interface LaneProps {
   readonly side: SideFrame;
-  /** Where the first difference shows in it. */
+  /** Time of the first difference in this run. */
   readonly differsAt: Micros | null;
   readonly x: X;
   readonly width: number;

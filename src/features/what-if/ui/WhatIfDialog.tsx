@@ -1,4 +1,4 @@
-// “What if…”: the same story with another setting. First what is to be different and what was done; then both runs under one time, with what came of it.
+// What-if dialog: replays the run's actions with different settings. Shows the setup form first, then both runs compared.
 import { useEffect, type KeyboardEvent } from 'react';
 import { ClipboardCopy, FolderOpen, GitCompareArrows, Link, SlidersHorizontal } from 'lucide-react';
 import { copyLink } from '../../../ui/state/actions.ts';
@@ -19,7 +19,7 @@ const ABOUT = 'The same story with another setting. What was done here is done t
 
 export function WhatIfDialog() {
   const earlier = useRunState((s) => s.earlierEngine);
-  // The other run goes by today’s rules.
+  // The replay uses the current engine, so a legacy run must be migrated first.
   if (earlier !== null)
     return (
       <Dialog open onClose={leaveWhatIf} title="What if…" text={ABOUT}>
@@ -100,7 +100,7 @@ function After() {
   );
 }
 
-/** The page’s own keys for time, for both runs. What has the focus keeps its own. */
+/** Applies the page's playback keys to both runs, except keys that the focused control handles itself. */
 function onKey(event: KeyboardEvent): void {
   const { target } = event;
   if (event.ctrlKey || event.metaKey || event.altKey || !(target instanceof Element)) return;

@@ -1,4 +1,3 @@
-// The acceptor's rules, one by one, and what is held until it is on disk.
 import { describe, expect, it } from 'vitest';
 import { ballot, broken, notes, put, say, sends, up, waits } from './testing.ts';
 
@@ -7,7 +6,7 @@ const accept = (round: number, node: number, slot: number, value: string, commit
   ({ type: 'Accept', ballot: ballot(round, node), slot, entry: put('x', value), commitIndex }) as const;
 
 describe('an acceptor', () => {
-  it('[A1] promises a higher ballot, answers the same again, refuses a lower one', () => {
+  it('[A1] promises a higher ballot, repeats the promise for an equal ballot, and rejects a lower ballot', () => {
     const n2 = up(2);
     expect(waits(say(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
     expect(n2.promised).toEqual(ballot(2, 1));
@@ -24,7 +23,7 @@ describe('an acceptor', () => {
     expect(waits(say(n2, 1, prepare(2, 1)), 'Promise')).toHaveLength(1);
   });
 
-  it('[A2] reports every vote from firstSlot on, and how far it knows the log to be chosen', () => {
+  it('[A2] reports every vote from firstSlot onward and its commit index', () => {
     const n2 = up(2);
     for (const [slot, value] of [
       [1, 'a'],
@@ -56,7 +55,7 @@ describe('an acceptor', () => {
     expect([n2.log.vote(1)!.ballot, n2.log.vote(2)!.ballot]).toEqual([ballot(1, 1), ballot(2, 3)]);
   });
 
-  it('[A5] a heartbeat names the leader and raises no promise', () => {
+  it('[A5] learns the leader from a heartbeat without raising its promise', () => {
     const n2 = up(2);
     const beat = { type: 'Heartbeat', ballot: ballot(4, 3), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 } as const;
     const out = say(n2, 3, beat);
@@ -67,7 +66,7 @@ describe('an acceptor', () => {
     expect(sends(say(n2, 3, beat), 'Reject')).toHaveLength(1);
   });
 
-  it('[D2] a promise waits for its record', () => {
+  it('[D2] holds a Promise until its record is synced', () => {
     const out = say(up(2), 1, prepare(1, 1));
     expect(sends(out, 'Promise')).toEqual([]);
     expect(waits(out, 'Promise')[0]!.record).toMatchObject({ type: 'promise', ballot: ballot(1, 1) });
@@ -75,7 +74,7 @@ describe('an acceptor', () => {
     expect(sends(early, 'Promise')).toHaveLength(1);
   });
 
-  it('[D3] an Accepted waits for the vote, and a repeated one for what is being synced', () => {
+  it('[D3] holds an Accepted until the vote is synced, and a repeated Accepted until pending writes are synced', () => {
     const n2 = up(2);
     const out = say(n2, 1, accept(1, 1, 1, 'a'));
     expect(sends(out, 'Accepted')).toEqual([]);
@@ -84,7 +83,7 @@ describe('an acceptor', () => {
     expect(sends(say(up(2, broken('vote-before-sync')), 1, accept(1, 1, 1, 'a')), 'Accepted')).toHaveLength(1);
   });
 
-  it('[D4] a refusal waits for nothing', () => {
+  it('[D4] sends a Reject without waiting for a sync', () => {
     const n2 = up(2);
     const out = [...say(n2, 1, prepare(2, 1)), ...say(n2, 3, prepare(1, 3))];
     expect(sends(out, 'Reject')).toHaveLength(1);

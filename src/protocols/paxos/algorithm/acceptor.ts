@@ -1,4 +1,4 @@
-// The acceptor: what a node promises and votes for, and what must be on disk before it says so (A1–A5, D2–D4).
+// Acceptor rules: promises, votes, and the records that must be synced before replying (A1–A5, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
 import { isRemoved, newestConfiguration } from './configuration.ts';
@@ -10,12 +10,12 @@ import type { Node } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import { hearLeader, resetElectionTimer, stepDown } from './role.ts';
 
-/** Keeps the highest round met, so that the next candidacy starts above it (E1). */
+/** Tracks the highest round seen, so that the next candidacy starts above it (E1). */
 export function noteRound(node: Node, ballot: Ballot): void {
   if (ballot.round > node.roundSeen) node.roundSeen = ballot.round;
 }
 
-/** A1, A2, D2: promises the ballot, with every vote from `firstSlot` on, or says what it has promised instead. */
+/** A1, A2, D2: promises the ballot and reports all votes from `firstSlot` onward, or rejects it with the current promise. */
 export function onPrepare(node: Node, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
   if (isRemoved(node, from)) {
     return answerRemoved(node, from, 'Prepare', out);
@@ -34,24 +34,24 @@ export function onPrepare(node: Node, from: Address, m: Prepare, now: Micros, ou
   out.push({ kind: 'promise', ballot: m.ballot, previous: node.promised, votes: promise.votes.length });
   if (order > 0) {
     raisePromise(node, m.ballot, out);
-    node.leader = 0; // an election is under way
+    node.leader = 0; // An election is in progress.
     node.expecting = true;
     const record: DiskRecord = { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex };
     writeThenSend(node, record, from, promise, 'promise-before-sync', out);
   } else writeThenSend(node, null, from, promise, 'promise-before-sync', out);
   node.heardAt = now;
   node.preVote = null;
-  resetElectionTimer(node, out); // E1: it has given a promise
+  resetElectionTimer(node, out); // E1: granting a promise restarts the election timer.
 }
 
-/** A4: it is told who the members are. */
+/** A4: replies to a removed node with the current membership. */
 export function answerRemoved(node: Node, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
   out.push({ kind: 'ignore', what, why: 'removed' });
   out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
 }
 
-/** A2. The node's own promise, too, is made here. */
+/** A2: builds a Promise message. Also used for a candidate's promise to itself. */
 export function makePromise(node: Node, m: Prepare): PromiseMessage {
   const votes: ReportedVote[] = [];
   for (let slot = Math.max(m.firstSlot, node.log.floor + 1); slot <= node.log.lastVote(); slot++) {
@@ -68,7 +68,9 @@ export function makePromise(node: Node, m: Prepare): PromiseMessage {
   };
 }
 
-/** A3, D3: votes, unless it has promised a higher ballot. A vote that is there already is answered again once it is synced. */
+/**
+ * A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is synced.
+ */
 export function onAccept(node: Node, from: Address, m: Accept, now: Micros, out: Effect[]): void {
   noteRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
@@ -84,36 +86,37 @@ export function onAccept(node: Node, from: Address, m: Accept, now: Micros, out:
   if (order >= 0) learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
 }
 
-// D6: the slot is chosen and a durable checkpoint covers it: that is as good as the vote. The promise may be new, and must be synced.
+// D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.
 function answerCovered(node: Node, from: Address, m: Accept, raised: boolean, out: Effect[]): void {
   const record: DiskRecord | null = raised ? { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex } : null;
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true });
   writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
 }
 
-/** Takes the vote into the log in memory, and makes the record that must be synced before anyone hears of it. */
+/** Adds the vote to the in-memory log and returns the record that must be synced before the vote is acknowledged. */
 export function writeVote(node: Node, m: Accept): DiskRecord {
   const record = { type: 'vote', ballot: m.ballot, slot: m.slot, entry: m.entry, commitIndex: node.commitIndex } as const;
   node.log.setVote(m.slot, record);
   return record;
 }
 
-// A5: a leader that it has followed in a higher ballot had that promised by a quorum: whatever leads below is over, whether this node promised or not.
+// A5: a quorum promised the ballot of any leader that this node has followed. Leaders with lower ballots are therefore obsolete, even if
+// this node did not promise that ballot.
 const highestHeard = ({ promised, leaderBallot, settings }: Node): Ballot =>
   compareBallots(leaderBallot, promised) > 0 && !settings.broken.has('follow-old-leader') ? leaderBallot : promised;
 
-/** A5: notes the leader, answers, learns. It raises no promise. */
+/** A5: records the leader and learns its commit index. A heartbeat never raises the promise. */
 export function onHeartbeat(node: Node, from: Address, m: Heartbeat, now: Micros, out: Effect[]): void {
   noteRound(node, m.ballot);
   if (compareBallots(m.ballot, highestHeard(node)) < 0) return refuse(node, from, 'Heartbeat', m.ballot, out);
   if (node.role !== 'follower' && compareBallots(m.ballot, node.ballot) > 0) stepDown(node, m.ballot, 'higher-ballot', out);
   hearLeader(node, from, m.ballot, now, out);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
-  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: named again, for a node that was down or that CheckpointAt did not reach
+  node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: heartbeats repeat the index for nodes that were down or missed CheckpointAt.
   grantLease(node, from, now);
 }
 
-/** A5: the answer to a heartbeat, unless it was refused. It comes last, since it says what the node has applied by now. */
+/** A5: acknowledges a heartbeat unless it was rejected. Called last, because the reply reports the current applied index. */
 export function acknowledge(node: Node, from: Address, m: Heartbeat, readyToLead: boolean, out: Effect[]): void {
   if (node.leader !== from || !sameBallot(node.leaderBallot, m.ballot)) return;
   const { ballot, sentAt, round } = m;
@@ -122,7 +125,7 @@ export function acknowledge(node: Node, from: Address, m: Heartbeat, readyToLead
   out.push({ kind: 'send', to: from, message: readyToLead ? { ...ack, readyToLead } : ack });
 }
 
-// D4: a refusal waits for nothing.
+// D4: a Reject does not wait for a sync.
 function refuse(node: Node, to: Address, what: 'Prepare' | 'Accept' | 'Heartbeat', ballot: Ballot, out: Effect[], slot?: Slot): void {
   const promised = what === 'Heartbeat' ? highestHeard(node) : node.promised;
   out.push({ kind: 'refuse', what, ballot, promised, ...(slot === undefined ? {} : { slot }) });
@@ -134,7 +137,7 @@ function raisePromise(node: Node, ballot: Ballot, out: Effect[]): void {
   if (node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
 }
 
-/** D2, D3: the message waits for the record, unless the switch has turned that rule off. */
+/** D2, D3: holds the message until the record is synced, unless a rule switch disables that rule. */
 export function writeThenSend(
   node: Node,
   record: DiskRecord | null,

@@ -1,5 +1,5 @@
-// Ballot leader election, after Omni-Paxos (E7–E9). In rounds, each node finds out whom it can reach. Of the nodes that reach a quorum, the one
-// with the highest ballot runs Phase 1. This only decides who tries to lead: safety does not depend on anything here.
+// Ballot leader election from Omni-Paxos (E7–E9). In each round, every node probes which peers it can reach. Among the nodes that reach a
+// quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { answerRemoved } from './acceptor.ts';
 import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from './ballot.ts';
@@ -10,12 +10,12 @@ import { isBound } from './leases.ts';
 import type { ProbeReply } from './messages.ts';
 import type { BallotElection, Node } from './node.ts';
 
-/** E9: the replies of two rounds may be older than the news of another leader. */
+/** E9: leaderless rounds to wait before retrying. Replies from two rounds may predate the news of another leader. */
 const ROUNDS_BEFORE_RETRY = 3;
 
 const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
 
-/** Nothing of it is on disk: after a restart a node begins with its lowest ballot. */
+/** The election state is not persisted, so a restarted node begins with its lowest ballot. */
 export function startBallotElection(node: Node, out: Effect[]): void {
   node.ble = { ballot: firstBallot(node.id), elected: NO_BALLOT, connected: bitOf(node.id), leaderless: 0, replies: new Map() };
   startRound(node, out);
@@ -31,7 +31,7 @@ export function sendProbes(node: Node, out: Effect[]): void {
   for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
 }
 
-/** E7: it answers with its own ballot, never with the leader's. In the other election modes only the answer itself matters (H3). */
+/** E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (H3). */
 export function onProbe(node: Node, from: Address, out: Effect[]): void {
   if (isRemoved(node, from)) return answerRemoved(node, from, 'Probe', out);
   out.push({ kind: 'send', to: from, message: replyTo(node, from) });
@@ -47,7 +47,7 @@ function replyTo(node: Node, asker: Address): ProbeReply {
   };
 }
 
-/** E7: a round ends. A leader needs only a Phase 2 quorum (F2). */
+/** E7: ends the current probe round. A leader needs only a Phase 2 quorum (F2). */
 export function onProbeTimer(node: Node, now: Micros, out: Effect[]): void {
   const ble = node.ble!;
   const was = (ble.connected & bitOf(node.id)) !== 0;
@@ -61,7 +61,7 @@ export function onProbeTimer(node: Node, now: Micros, out: Effect[]): void {
   startRound(node, out);
 }
 
-// E8: the highest ballot among the quorum-connected nodes wins. If that is below the last winner, the winner is gone.
+// E8: the highest ballot among quorum-connected nodes wins. If it is lower than the last elected ballot, the last winner is gone.
 function elect(node: Node, ble: BallotElection, now: Micros, out: Effect[]): void {
   const replies = [replyTo(node, node.id), ...ble.replies.values()];
   const top = replies.reduce((high, r) => (r.connected ? higherBallot(high, r.ballot) : high), NO_BALLOT);
@@ -75,7 +75,7 @@ function elect(node: Node, ble: BallotElection, now: Micros, out: Effect[]): voi
   if (order > 0) out.push({ kind: 'ble', stage: 'elected', ballot: top });
   ble.elected = top;
   if (top.node !== node.id || node.role !== 'follower' || isBound(node, node.id, now)) return;
-  // E9: a ballot that is used up, or overtaken, is replaced only when no neighbour has a leader.
+  // E9: replace a used or superseded ballot only when no neighbor has a leader.
   if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
   node.roundSeen = Math.max(node.roundSeen, top.round - 1);
   ble.leaderless = 0;

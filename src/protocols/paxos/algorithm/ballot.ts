@@ -1,24 +1,23 @@
-// Ballots: (round, node), ordered by round and then by node, printed `3.n2`. Values, never changed.
+// A ballot is an immutable (round, node) pair, ordered by round and then by node, and displayed as `3.n2`.
 import type { NodeId } from '../../../base/units.ts';
 
 export interface Ballot {
   readonly round: number;
-  /** The node that owns it; 0 in `NO_BALLOT` and in a term of Raft. */
+  /** The node that owns the ballot; 0 in `NO_BALLOT` and for a Raft term. */
   readonly node: NodeId;
 }
 
-/** Below every ballot that anyone may use. */
+/** Lower than every valid ballot. */
 export const NO_BALLOT: Ballot = { round: 0, node: 0 };
 
-/** Negative, zero or positive, as a is below, equal to or above b. */
 export const compareBallots = (a: Ballot, b: Ballot): number => a.round - b.round || a.node - b.node;
 
 export const higherBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
 
 export const sameBallot = (a: Ballot, b: Ballot): boolean => a.round === b.round && a.node === b.node;
 
-/** A term of Raft, for code that shows and compares both: a ballot that no node owns. */
+/** Represents a Raft term as a ballot with no owner, for code that displays or compares both. */
 export const termBallot = (term: number): Ballot => ({ round: term, node: 0 });
 
-/** `3.n2`, `t3` for a term, or `none`. */
+/** Formats a ballot as `3.n2`, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
 export const printBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : `${b.round}.n${b.node}`);

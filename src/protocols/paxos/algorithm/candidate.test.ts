@@ -1,4 +1,3 @@
-// Who stands, when, and with which ballot: D1, E1–E4.
 import { describe, expect, it } from 'vitest';
 import type { Effect, TimerName } from './effects.ts';
 import { ballot, broken, fire, leader, notes, request, say, sends, up, waits, put } from './testing.ts';
@@ -10,7 +9,7 @@ const timer = (out: readonly Effect[], name: TimerName): { min: number; max: num
 const reject = (round: number) => ({ type: 'Reject', refused: ballot(round, 1), promised: ballot(round + 1, 3) }) as const;
 
 describe('an election', () => {
-  it('[D1] no Prepare leaves before the candidate’s own promise is synced', () => {
+  it('[D1] sends no Prepare before the candidate’s own promise is synced', () => {
     const out = fire(up(1), 'election');
     expect(sends(out, 'Prepare')).toEqual([]);
     expect(waits(out, 'Prepare').map((w) => [w.to, w.record?.type])).toEqual([
@@ -20,19 +19,19 @@ describe('an election', () => {
     expect(sends(fire(up(1, broken('reuse-ballot')), 'election'), 'Prepare')).toHaveLength(2);
   });
 
-  it('[D1] a restart never uses a ballot again', () => {
+  it('[D1] never reuses a ballot after a restart', () => {
     const record = { type: 'promise', ballot: ballot(3, 1), commitIndex: 0 } as const;
     expect(notes(fire(up(1, {}, [record]), 'election'), 'candidate')[0]!.ballot).toEqual(ballot(4, 1));
   });
 
-  it('[E1] the time-out lies in [T, 2T), a promise restarts it, and the round is one above the highest met', () => {
+  it('[E1] uses a timeout in [T, 2T) that a promise restarts, and a round one above the highest seen', () => {
     const n1 = up(1);
     const out = say(n1, 3, { type: 'Prepare', ballot: ballot(7, 3), firstSlot: 1 });
     expect(timer(out, 'election')).toEqual({ min: 200_000, max: 399_999 });
     expect(notes(fire(n1, 'election'), 'candidate')[0]).toMatchObject({ ballot: ballot(8, 1), why: 'timeout' });
   });
 
-  it('[E2] a refused candidate waits for a growing, bounded time', () => {
+  it('[E2] a rejected candidate backs off for an increasing but bounded time', () => {
     const n1 = up(1);
     const ranges: number[] = [];
     for (let i = 0; i < 7; i++) {
@@ -45,7 +44,7 @@ describe('an election', () => {
     expect(ranges[6]).toBe(ranges[5]);
   });
 
-  it('[E2] a candidate without a quorum in time backs off as well', () => {
+  it('[E2] a candidate that times out without a quorum also backs off', () => {
     const n1 = up(1);
     fire(n1, 'election');
     expect(notes(fire(n1, 'candidacy'), 'back-off')).toHaveLength(1);
@@ -53,13 +52,13 @@ describe('an election', () => {
     expect(notes(fire(n1, 'election'), 'candidate')[0]!.why).toBe('retry');
   });
 
-  it('[E3] in lazy mode a time-out makes no candidate, a request does', () => {
+  it('[E3] in lazy mode starts on a request, not on a timeout', () => {
     const n1 = up(1, { election: 'lazy' });
     expect(notes(fire(n1, 'election'), 'candidate')).toEqual([]);
     expect(notes(say(n1, 101, request('v')), 'candidate')[0]!.why).toBe('request');
   });
 
-  it('[E3] in lazy mode a node that has promised gives the candidate a time-out to take over, then serves the request itself', () => {
+  it('[E3] in lazy mode a node that has promised waits one timeout for the candidate, then campaigns to serve the request', () => {
     const n1 = up(1, { election: 'lazy' });
     say(n1, 2, { type: 'Prepare', ballot: ballot(3, 2), firstSlot: 1 });
     expect(notes(say(n1, 101, request('v')), 'queue')).toMatchObject([{ why: 'no-leader' }]);
@@ -67,7 +66,7 @@ describe('an election', () => {
     expect(notes(fire(n1, 'election'), 'candidate')).toMatchObject([{ ballot: ballot(4, 1) }]);
   });
 
-  it('[E3] what waits for the candidate is redirected to it when it leads', () => {
+  it('[E3] queued requests are redirected once the candidate becomes leader', () => {
     const n1 = up(1, { election: 'lazy' });
     say(n1, 2, { type: 'Prepare', ballot: ballot(3, 2), firstSlot: 1 });
     say(n1, 101, request('v'));
@@ -75,7 +74,7 @@ describe('an election', () => {
     expect(sends(out, 'Redirect')).toMatchObject([{ to: 101, message: { leader: 2 } }]);
   });
 
-  it('[E2] a request does not cut a back-off short; what waits is served when it is over', () => {
+  it('[E2] a request during backoff is queued until the backoff ends', () => {
     for (const election of ['lazy', 'basic'] as const) {
       const n1 = up(1, { election });
       say(n1, 101, request('v'));
@@ -86,7 +85,7 @@ describe('an election', () => {
     }
   });
 
-  it('[E4] a Basic leader that must still learn what is chosen below its command stays until it has', () => {
+  it('[E4] a Basic leader keeps leading until it has learned the chosen entries below its command', () => {
     const n1 = up(1, { election: 'basic' });
     const own = waits(say(n1, 101, request('v')), 'Promise')[0]!.message;
     say(n1, 1, own);
@@ -99,7 +98,7 @@ describe('an election', () => {
     expect(sends(out, 'Heartbeat')[0]!.message.commitIndex).toBe(2);
   });
 
-  it('[E4] in Basic mode a leader serves one command and leads no more', () => {
+  it('[E4] in Basic mode a leader steps down after one command', () => {
     const n1 = up(1, { election: 'basic' });
     const own = waits(say(n1, 101, request('v')), 'Promise')[0]!.message;
     say(n1, 1, own);
@@ -112,7 +111,7 @@ describe('an election', () => {
     expect(notes(say(n1, 102, request('w', 102_000)), 'candidate')[0]!.ballot.round).toBe(2);
   });
 
-  it('[L6] Prepare is sent again, to those who have not promised, behind the sync of the ballot', () => {
+  it('[L6] resends Prepare to nodes that have not promised, after the ballot is synced', () => {
     const n1 = up(1);
     fire(n1, 'election');
     expect(waits(fire(n1, 'resend'), 'Prepare').map((w) => [w.to, w.record])).toEqual([
@@ -121,7 +120,7 @@ describe('an election', () => {
     ]);
   });
 
-  it('[L7] a candidate’s waiting requests go to the leader that it hears of', () => {
+  it('[L7] a candidate redirects queued requests when it learns of a leader', () => {
     const n1 = up(1);
     fire(n1, 'election');
     say(n1, 101, request('v'));
@@ -129,7 +128,7 @@ describe('an election', () => {
     expect(sends(out, 'Redirect')[0]!.message.leader).toBe(3);
   });
 
-  it('small-quorum counts one vote less than a majority', () => {
+  it('small-quorum requires one vote fewer than a majority', () => {
     const n1 = up(1, broken('small-quorum'));
     const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;
     expect(notes(say(n1, 1, own), 'lead')).toHaveLength(1);

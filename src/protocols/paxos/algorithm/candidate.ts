@@ -1,4 +1,5 @@
-// A candidate: from its own promise to a quorum of promises, or to nothing (D1, L1, E2). Elected, it goes on in `leader.ts`.
+// The candidate role: runs Phase 1 until a quorum promises or the candidacy fails (D1, L1, E2). An elected candidate continues in
+// `leader.ts`.
 import type { Address, Micros } from '../../../base/units.ts';
 import { makePromise, noteRound } from './acceptor.ts';
 import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
@@ -9,7 +10,7 @@ import type { Message, Outgoing, Prepare, PromiseMessage, Reject } from './messa
 import type { Node } from './node.ts';
 import { backOff, becomeFollower, growth, stepDown } from './role.ts';
 
-/** Q3: it has acknowledged another's heartbeat, and starts no election until that lease is over. */
+/** Q3: postpones the election until the lease granted by acknowledging another node's heartbeat expires. */
 export function waitOutLease(node: Node, now: Micros, out: Effect[]): void {
   const { to, until } = leaseGranted(node, now);
   const wait = until - now;
@@ -17,7 +18,7 @@ export function waitOutLease(node: Node, now: Micros, out: Effect[]): void {
   out.push({ kind: 'timer', timer: 'election', min: wait, max: wait });
 }
 
-/** Starts Phase 1 with a ballot above every one that it has met. D1: no Prepare leaves before that ballot is synced. */
+/** Starts Phase 1 with a ballot higher than any the node has seen. D1: no Prepare is sent before that ballot is synced. */
 export function campaign(node: Node, why: WhyCandidate, now: Micros, out: Effect[], resigned?: Ballot): void {
   if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
   if (node.role === 'leader') becomeFollower(node, out);
@@ -46,7 +47,7 @@ export function campaign(node: Node, why: WhyCandidate, now: Micros, out: Effect
 
 function writeOwnPromise(node: Node, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
   const prepares = toOthers(node, prepare);
-  // E10: the promise of a node that is no acceptor does not count.
+  // E10: the promise of a non-acceptor does not count.
   const toSelf: Outgoing[] = membersInForce(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
   const record = { type: 'promise', ballot: prepare.ballot, commitIndex: node.commitIndex } as const;
   const { broken } = node.settings;
@@ -59,13 +60,13 @@ function writeOwnPromise(node: Node, prepare: Prepare, own: PromiseMessage, out:
   out.push({ kind: 'write', record, then: [...prepares, ...toSelf].filter((o) => !early.includes(o)) });
 }
 
-/** The message to every other member, to be held. */
+/** Addresses the message to every other member, without sending it. */
 const toOthers = (node: Node, message: Message): Outgoing[] =>
   membersInForce(node)
     .filter((m) => m !== node.id)
     .map((to) => ({ to, message }));
 
-/** L6: to those who have not answered; behind the sync of its own promise, as the first time (D1). */
+/** L6: resends Prepare to nodes that have not promised, after the candidate's own promise is synced (D1). */
 export function resendPrepare(node: Node, out: Effect[]): void {
   const c = node.candidacy!;
   const message: Prepare = { type: 'Prepare', ballot: c.ballot, firstSlot: c.firstSlot, ...(c.resigned && { resigned: c.resigned }) };
@@ -75,7 +76,7 @@ export function resendPrepare(node: Node, out: Effect[]): void {
   out.push({ kind: 'write', record: null, then: silent });
 }
 
-/** L1: a promise of the ballot in which this node is a candidate. */
+/** L1: counts a promise for this node's current candidacy. */
 export function onPromise(node: Node, from: Address, m: PromiseMessage, out: Effect[]): void {
   const c = node.candidacy;
   if (c === null || !sameBallot(c.ballot, m.ballot)) return ignore(m, 'stale', out);
@@ -87,7 +88,7 @@ export function onPromise(node: Node, from: Address, m: PromiseMessage, out: Eff
   out.push({ kind: 'promised', ballot: c.ballot, by: from, count, needed: neededOf(node, next, 'phase1') });
 }
 
-/** L1: whether a quorum of every configuration in force has promised its ballot. */
+/** L1: whether a quorum of every active configuration has promised the candidate's ballot. */
 export const isElected = (node: Node): boolean =>
   node.candidacy !== null &&
   (node.settings.broken.has('skip-phase-1') || isQuorumOfAll(node, bitsOf(node.candidacy.promises.keys()), 'phase1'));
@@ -96,7 +97,7 @@ function ignore(m: Message, why: 'stale' | 'repeated', out: Effect[]): void {
   out.push({ kind: 'ignore', what: m.type, why });
 }
 
-/** E2, L7: somebody has promised a higher ballot. */
+/** E2, L7: steps down if an acceptor has promised a higher ballot. */
 export function onReject(node: Node, m: Reject, out: Effect[]): void {
   noteRound(node, m.promised);
   const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
@@ -104,14 +105,14 @@ export function onReject(node: Node, m: Reject, out: Effect[]): void {
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
-/** E2: no quorum came in time. */
+/** E2: backs off after failing to reach a quorum in time. */
 export function onCandidacyTimeout(node: Node, out: Effect[]): void {
   if (node.role !== 'candidate') return;
   becomeFollower(node, out);
   backOff(node, out);
 }
 
-/** E4: requests wait, and nobody leads: the next ballot. */
+/** E4: starts a new ballot if requests are queued while there is no leader. */
 export function campaignForQueue(node: Node, now: Micros, out: Effect[]): void {
   if (node.queue.length > 0) campaign(node, 'request', now, out);
 }

@@ -1,4 +1,3 @@
-// Checkpoints: when they are taken, what they hold, when the log is cut, how a node that lags gets one (C1–C6, D6, R5, L2).
 import { describe, expect, it } from 'vitest';
 import { freeze, type Checkpoint } from './checkpoint.ts';
 import type { Effect } from './effects.ts';
@@ -10,7 +9,7 @@ import { ballot, broken, fire, leader, notes, put, request, say, sends, settings
 const accept = (slot: number, value: string, commitIndex: number, round = 1) =>
   ({ type: 'Accept', ballot: ballot(round, 1), slot, entry: put('x', value, 101_000, slot), commitIndex }) as const;
 
-/** n2, having applied slots 1 to `applied` under n1. */
+/** Returns n2 after it has applied slots 1 to `applied` with n1 as leader. */
 function follower(applied: number, change: Parameters<typeof up>[1] = {}): Node {
   const n2 = up(2, change);
   for (let slot = 1; slot <= applied; slot++) say(n2, 1, accept(slot, String(slot), slot - 1));
@@ -19,20 +18,20 @@ function follower(applied: number, change: Parameters<typeof up>[1] = {}): Node 
 }
 
 const saved = (out: readonly Effect[]): Checkpoint => waits(out, 'CheckpointSaved')[0]!.message.checkpoint;
-/** Takes the checkpoint that is being serialised, to the end. */
+/** Completes the checkpoint that is being serialized. */
 function finish(node: Node): Effect[] {
   const checkpoint = saved(fire(node, 'checkpoint'));
   return say(node, node.id, { type: 'CheckpointSaved', checkpoint });
 }
 
 describe('a checkpoint', () => {
-  it('[C1] [C3] is taken every so many applied slots, at the applied index', () => {
+  it('[C1] [C3] is taken at the applied index after the configured number of slots', () => {
     const n2 = follower(3, { checkpointEvery: 3 });
     expect(n2.taking?.index).toBe(3);
     expect(follower(2, { checkpointEvery: 3 }).taking).toBeNull();
   });
 
-  it('[C1] with checkpoint-past-chosen holds what was only voted for', () => {
+  it('[C1] with checkpoint-past-chosen includes entries that are voted for but not chosen', () => {
     const n2 = follower(3, { checkpointEvery: 3, ...broken('checkpoint-past-chosen') });
     say(n2, 1, accept(4, 'never chosen', 3));
     expect(freeze(n2).index).toBe(4);
@@ -46,7 +45,7 @@ describe('a checkpoint', () => {
     expect(freeze(follower(3, broken('forget-sessions'))).state.sessions).toEqual([]);
   });
 
-  it('[D6] cuts the log when it is synced, not when it is written', () => {
+  it('[D6] truncates the log when it is synced, not when it is written', () => {
     const n2 = follower(3, { checkpointEvery: 3 });
     const written = fire(n2, 'checkpoint');
     expect(notes(written, 'truncate')).toEqual([]);
@@ -58,9 +57,9 @@ describe('a checkpoint', () => {
     expect(notes(fire(hasty, 'checkpoint'), 'truncate')).toHaveLength(1);
   });
 
-  it('[C4] coordinated: the leader names the index, waits for all, or after the bound for a quorum', () => {
+  it("[C4] coordinated: is taken at the leader's index, and the log is truncated only on Truncate", () => {
     const n2 = follower(3, { checkpointEvery: 3, checkpointPolicy: 'coordinated' });
-    expect(n2.taking).toBeNull(); // it does not take one of its own accord
+    expect(n2.taking).toBeNull(); // A follower does not start a checkpoint itself.
     say(n2, 1, { type: 'CheckpointAt', ballot: ballot(1, 1), index: 3 });
     expect(sends(finish(n2), 'CheckpointDone')[0]).toEqual({ to: 1, message: { type: 'CheckpointDone', index: 3 } });
     expect(n2.log.floor).toBe(0);
@@ -68,10 +67,10 @@ describe('a checkpoint', () => {
     expect(n2.log.floor).toBe(3);
     const without = follower(3, { checkpointPolicy: 'coordinated' });
     say(without, 1, { type: 'Truncate', ballot: ballot(1, 1), index: 3 });
-    expect(without.log.floor).toBe(0); // D6: it has no checkpoint
+    expect(without.log.floor).toBe(0); // D6: the node has no checkpoint.
   });
 
-  it('[C4] heartbeats name the index again, and their acknowledgements say who has a checkpoint there: no message lost costs the bound', () => {
+  it('[C4] is announced and acknowledged through heartbeats too, so a lost message does not force a timeout', () => {
     const n1 = leader({ checkpointEvery: 1, checkpointPolicy: 'coordinated' });
     say(n1, 101, request('v'));
     for (const from of [1, 2]) say(n1, from, { type: 'Accepted', ballot: ballot(1, 1), slot: 1 });
@@ -87,12 +86,12 @@ describe('a checkpoint', () => {
     expect(sends(fire(n1, 'heartbeat'), 'Heartbeat')[0]!.message.checkpointAt).toBe(0);
   });
 
-  it('[C4] in Basic mode nobody stays leader: each node takes its own', () => {
+  it('[C4] is taken independently by each node in Basic mode, which has no stable leader', () => {
     const n2 = follower(3, { checkpointEvery: 3, checkpointPolicy: 'coordinated', election: 'basic' });
     expect(notes(finish(n2), 'truncate')).toEqual([{ kind: 'truncate', index: 3 }]);
   });
 
-  it('[C5] blocks the node, runs beside it, or waits for quiet', () => {
+  it('[C5] blocks the node, runs in the background, or waits until the node is idle', () => {
     const busy = (mode: 'blocking' | 'background'): Effect[] => {
       const n2 = follower(2, { checkpointEvery: 3, checkpointMode: mode, serialiseMicrosPerKib: 1024 });
       say(n2, 1, accept(3, '3', 2));
@@ -108,16 +107,16 @@ describe('a checkpoint', () => {
   });
 });
 
-describe('a node that lags', () => {
-  it('[R5] is given the checkpoint where its next slot is gone', () => {
+describe('a lagging node', () => {
+  it('[R5] receives the checkpoint if its next slot has been truncated', () => {
     const n2 = follower(3, { checkpointEvery: 3 });
     finish(n2);
     const out = say(n2, 3, { type: 'CatchUpRequest', fromSlot: 2 });
     expect(sends(out, 'InstallCheckpoint')[0]!.message.checkpoint.index).toBe(3);
-    expect(sends(say(n2, 3, { type: 'CatchUpRequest', fromSlot: 2 }), 'InstallCheckpoint')).toEqual([]); // it is on its way
+    expect(sends(say(n2, 3, { type: 'CatchUpRequest', fromSlot: 2 }), 'InstallCheckpoint')).toEqual([]); // The checkpoint is already in flight.
   });
 
-  it('[C6] installs it in one record; votes above it stay', () => {
+  it('[C6] installs the checkpoint in one record and keeps later votes', () => {
     const checkpoint = freeze(follower(3));
     const n3 = up(3);
     say(n3, 1, accept(1, '1', 0));
@@ -135,7 +134,7 @@ describe('a node that lags', () => {
 });
 
 describe('recovery', () => {
-  it('[D7] takes the newest checkpoint and the votes behind it; the promise is never lowered', () => {
+  it('[D7] loads the newest checkpoint and the later votes, and never lowers the promise', () => {
     const checkpoint = freeze(follower(3));
     const node = recoverNode(
       2,
@@ -158,7 +157,7 @@ describe('a new leader', () => {
   const promise = (votes: readonly never[], chosenUpTo: number, checkpointIndex: number) =>
     ({ type: 'Promise', ballot: ballot(1, 1), firstSlot: 1, votes, chosenUpTo, checkpointIndex }) as const;
 
-  it('[L2] never proposes in slots that a checkpoint covers, nor anywhere before it knows them', () => {
+  it('[L2] does not propose in checkpointed slots, or in any slot before it has learned them', () => {
     const n1 = up(1);
     say(n1, 1, waits(fire(n1, 'election'), 'Promise')[0]!.message);
     const out = say(n1, 2, promise([], 5, 5));

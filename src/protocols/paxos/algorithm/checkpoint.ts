@@ -1,5 +1,5 @@
-// Checkpoints (C1–C6, D6, R5): taken at an applied index, on each node's own account or at an index that the leader names; written, and only when
-// they are synced the log below them is cut; handed to a node whose next slot is gone everywhere.
+// Checkpoints (C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is truncated
+// only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from './ballot.ts';
 import {
@@ -20,27 +20,27 @@ import { isWitness } from './quorums.ts';
 import { answerInstalled } from './replies.ts';
 import { isCoordinated } from './settings.ts';
 
-/** C2. A value: shared by disk, memory and messages, never changed. */
+/** C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
-  /** The last slot whose effect it holds. */
+  /** The last slot included in the checkpoint. */
   readonly index: Slot;
   readonly state: MachineDump;
   /** The state's digest at `index`. */
   readonly digest: number;
-  /** The configuration that governs the next slot, and those still to take effect. */
+  /** The configuration for the next slot, followed by those not yet in effect. */
   readonly configurations: readonly Configuration[];
   readonly retired: readonly NodeId[];
-  /** Its size on disk and on the network. */
+  /** Size on disk and on the network. */
   readonly bytes: number;
 }
 
-/** Bytes of a checkpoint's frame, and of one row in it beside its texts. */
+/** Fixed overhead per checkpoint and per row (excluding key and value), in bytes. */
 const FRAME_BYTES = 256;
 const ROW_BYTES = 24;
-/** Intervals of sending again for which a checkpoint sent to a node is taken to be on its way. */
+/** Number of resend intervals for which a sent checkpoint is assumed to be in flight. */
 const OFFER_TICKS = 10;
 
-/** Everything that the node has applied, as a value (C1, C2). */
+/** Captures the node's applied state as a checkpoint (C1, C2). */
 export function freeze(node: Node): Checkpoint {
   const { broken } = node.settings;
   const machine = broken.has('checkpoint-past-chosen') ? node.machine.clone() : node.machine;
@@ -51,14 +51,15 @@ export function freeze(node: Node): Checkpoint {
   return { index, state, digest: machine.digest(), configurations, retired: node.retired, bytes: checkpointBytes(state) };
 }
 
-/** W2: what a witness keeps of a checkpoint: the index and the members. */
+/** W2: a witness stores only the index and the members of a checkpoint. */
 function withoutState(checkpoint: Checkpoint): Checkpoint {
   const empty = new Machine();
   const state = empty.dump(true);
   return { ...checkpoint, state, digest: empty.digest(), bytes: checkpointBytes(state) };
 }
 
-// W2: a witness cuts its log only where every replica has a checkpoint. It knows the members there if no configuration came since.
+// W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if no
+// configuration was applied later.
 function takeWitnessCheckpoint(node: Node, out: Effect[]): void {
   const index = Math.min(...replicasInForce(node).map((m) => node.replicaCheckpoints[m] ?? 0));
   if (index <= (node.checkpoint?.index ?? 0) || index > node.appliedIndex || index < newestConfiguration(node).slot) return;
@@ -67,7 +68,7 @@ function takeWitnessCheckpoint(node: Node, out: Effect[]): void {
 
 const witnessesInForce = (node: Node): readonly NodeId[] => membersInForce(node).filter((m) => isWitness(node.settings, m));
 
-// The rule off: what it has only voted for is taken for chosen.
+// Implements `checkpoint-past-chosen`: applies entries that are only voted for as if they were chosen.
 function runAhead(node: Node, machine: Node['machine']): Slot {
   let slot = node.appliedIndex;
   for (let vote = node.log.vote(slot + 1); vote !== undefined; vote = node.log.vote(slot + 1)) {
@@ -77,14 +78,16 @@ function runAhead(node: Node, machine: Node['machine']): Slot {
   return slot;
 }
 
-/** How many bytes a checkpoint of this state has. */
 export function checkpointBytes(state: MachineDump): number {
   let bytes = FRAME_BYTES;
   for (const [key, value] of state.items) bytes += ROW_BYTES + key.length + (value?.length ?? 0);
   return bytes + state.sessions.length * ROW_BYTES;
 }
 
-/** C3, C4: takes a checkpoint if one is due: the leader has named an index, or enough has been applied. `applied`: something in this step. */
+/**
+ * C3, C4: starts a checkpoint if the leader has requested an index or enough slots have been applied. `applied` is true if this step
+ * applied an entry.
+ */
 export function takeDueCheckpoint(node: Node, applied: boolean, out: Effect[]): void {
   const { checkpointEvery, checkpointMode, checkpointWaitMicros } = node.settings;
   if (checkpointEvery === 0 || node.taking !== null || node.installing !== null) return;
@@ -95,7 +98,7 @@ export function takeDueCheckpoint(node: Node, applied: boolean, out: Effect[]): 
   if (!applied || node.appliedIndex - last < checkpointEvery) return;
   if (coordinated) return nameIndex(node, out);
   if (checkpointMode !== 'idle') return begin(node, out);
-  // C5: when nothing was applied for a while, or at the latest when the bound is over.
+  // C5: wait until the node has been idle for a while, but no longer than `checkpointWaitMicros`.
   const quiet = Math.max(1, checkpointWaitMicros >> 3);
   out.push({ kind: 'timer', timer: 'checkpoint-idle', min: quiet, max: quiet });
   if (node.checkpointPutOff) return;
@@ -103,16 +106,16 @@ export function takeDueCheckpoint(node: Node, applied: boolean, out: Effect[]): 
   out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
 }
 
-/** C5: quiet at last, or put off long enough. */
+/** C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
 export function onCheckpointDue(node: Node, out: Effect[]): void {
   if (node.taking === null && node.appliedIndex > (node.checkpoint?.index ?? 0)) begin(node, out);
 }
 
-// C5, C6: serialising takes time by size, and so does putting one in place.
+// C5, C6: time to serialize or install a checkpoint, proportional to its size.
 const costOf = ({ settings }: Node, { bytes }: Checkpoint): Micros =>
   Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
 
-// C5: blocking, the node does nothing else while it serialises.
+// C5: in blocking mode, the node does nothing else while it serializes.
 function begin(node: Node, out: Effect[], checkpoint: Checkpoint = freeze(node)): void {
   const { checkpointMode } = node.settings;
   const cost = costOf(node, checkpoint);
@@ -125,7 +128,7 @@ function begin(node: Node, out: Effect[], checkpoint: Checkpoint = freeze(node))
   out.push({ kind: 'timer', timer: 'checkpoint', min: cost, max: cost });
 }
 
-/** It is serialised: to the disk with it. */
+/** Writes the checkpoint to disk once serialization has finished. */
 export function onCheckpointTimer(node: Node, out: Effect[]): void {
   const checkpoint = node.taking;
   if (checkpoint === null) return;
@@ -133,7 +136,7 @@ export function onCheckpointTimer(node: Node, out: Effect[]): void {
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'written' });
 }
 
-// D6: what it covers is cut when it is synced, unless the switch has turned that off.
+// D6: the log is truncated only after the sync, unless `truncate-early` is set.
 function writeCheckpoint(node: Node, checkpoint: Checkpoint, out: Effect[]): void {
   const record = { type: 'checkpoint', checkpoint, ballot: node.promised, commitIndex: node.commitIndex } as const;
   out.push({ kind: 'write', record, then: [{ to: node.id, message: { type: 'CheckpointSaved', checkpoint } }] });
@@ -142,11 +145,11 @@ function writeCheckpoint(node: Node, checkpoint: Checkpoint, out: Effect[]): voi
   truncate(node, checkpoint.index, out);
 }
 
-/** The checkpoint is durable: cut the log (C3), or tell the leader (C4), or the node that sent it (C6). */
+/** Handles a checkpoint becoming durable: truncates the log (C3), or notifies the leader (C4) or the sender (C6). */
 export function onCheckpointSaved(node: Node, checkpoint: Checkpoint, out: Effect[]): void {
   if (node.taking?.index === checkpoint.index) node.taking = null;
   if (checkpoint.index <= (node.checkpoint?.index ?? 0) && !node.settings.broken.has('truncate-early')) return;
-  // F4: the nodes that a thrifty leader does not ask are always a little behind. It keeps one more stretch of its log for them.
+  // F4: nodes that a thrifty leader skips always lag slightly, so the leader keeps one more checkpoint interval of its log.
   const cutAt =
     node.settings.thrifty && node.role === 'leader' && node.installing === null ? (node.checkpoint?.index ?? 0) : checkpoint.index;
   node.checkpoint = checkpoint;
@@ -161,22 +164,22 @@ export function onCheckpointSaved(node: Node, checkpoint: Checkpoint, out: Effec
   if (!isCoordinated(node.settings) || installed) truncate(node, cutAt, out);
   else if (node.role === 'leader') noteDone(node, node.id, checkpoint.index, out);
   else if (node.leader !== 0) out.push({ kind: 'send', to: node.leader, message: { type: 'CheckpointDone', index: checkpoint.index } });
-  takeDueCheckpoint(node, true, out); // what was applied meanwhile may call for the next one
+  takeDueCheckpoint(node, true, out); // Entries applied in the meantime may make the next checkpoint due.
 }
 
-/** D6: only below a durable checkpoint. */
+/** D6: requires a durable checkpoint that covers `index`. */
 function truncate(node: Node, index: Slot, out: Effect[]): void {
   if (index <= node.log.floor) return;
   node.log.truncate(index);
   out.push({ kind: 'truncate', index });
 }
 
-// C4: the leader names the index at which all take their checkpoints.
+// C4: the leader announces the index at which all nodes take a checkpoint.
 function nameIndex(node: Node, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.checkpointRound !== null) return;
   const index = node.appliedIndex;
-  l.checkpointRound = { index, done: bitsOf(witnessesInForce(node)) }; // W2: nobody waits for a witness
+  l.checkpointRound = { index, done: bitsOf(witnessesInForce(node)) }; // W2: the round does not wait for witnesses.
   node.checkpointAt = index;
   const { checkpointWaitMicros } = node.settings;
   out.push({ kind: 'name-checkpoint', index });
@@ -187,18 +190,20 @@ function nameIndex(node: Node, out: Effect[]): void {
   begin(node, out);
 }
 
-/** C4: the leader has named the index; the checkpoint is taken when it is applied. */
+/** C4: records the index announced by the leader. The checkpoint is taken once that index is applied. */
 export function onCheckpointAt(node: Node, m: CheckpointAt): void {
   if (compareBallots(m.ballot, node.promised) >= 0) node.checkpointAt = Math.max(node.checkpointAt, m.index);
 }
 
-/** C4: to the leader. W2: to a witness. */
+/** Handles CheckpointDone on the leader (C4) or on a witness (W2). */
 export function onCheckpointDone(node: Node, from: Address, index: Slot, out: Effect[]): void {
   if (!isWitness(node.settings, node.id)) return noteDone(node, from, index, out);
   node.replicaCheckpoints = { ...node.replicaCheckpoints, [from]: Math.max(index, node.replicaCheckpoints[from] ?? 0) };
 }
 
-/** C4: a member has a checkpoint there, as it says or as it acknowledges a heartbeat. From all, the log is cut at once. */
+/**
+ * C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have reported.
+ */
 export function noteDone(node: Node, from: Address, index: Slot, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null || index < round.index) return;
@@ -207,7 +212,7 @@ export function noteDone(node: Node, from: Address, index: Slot, out: Effect[]):
   if (members.every((m) => (round.done & bitOf(m)) !== 0)) endRound(node, out);
 }
 
-/** C4: the bound is over: a quorum will do; without one it waits on. */
+/** C4: after the deadline, a quorum is enough to truncate. Without a quorum, the leader keeps waiting. */
 export function onCheckpointBound(node: Node, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);
@@ -227,13 +232,13 @@ function endRound(node: Node, out: Effect[]): void {
   takeDueCheckpoint(node, true, out);
 }
 
-/** C4, D6: a node that has no checkpoint yet keeps its log. */
+/** C4, D6: truncates the log, but never beyond this node's own checkpoint. */
 export function onTruncate(node: Node, m: Truncate, out: Effect[]): void {
   if (compareBallots(m.ballot, node.promised) < 0) return;
   truncate(node, Math.min(m.index, node.checkpoint?.index ?? 0), out);
 }
 
-/** R5: the slot asked for is gone here; the checkpoint takes its place. One that is on its way is not sent again at once. */
+/** R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
 export function offerCheckpoint(node: Node, to: Address, now: Micros, out: Effect[]): void {
   if (isWitness(node.settings, node.id)) {
     out.push({ kind: 'ignore', what: 'CatchUpRequest', why: 'witness' });
@@ -250,7 +255,10 @@ export function offerCheckpoint(node: Node, to: Address, now: Micros, out: Effec
   out.push({ kind: 'send', to, message: { type: 'InstallCheckpoint', checkpoint } });
 }
 
-/** C6: replaces state, sessions, configuration and log prefix; in memory now, on disk in one record. Votes above its index stay. */
+/**
+ * C6: replaces the state, sessions, configuration and log prefix, immediately in memory and as one record on disk. Votes above the
+ * checkpoint's index are kept.
+ */
 export function installCheckpoint(node: Node, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
   const { checkpoint } = m;
   if (checkpoint.index <= node.appliedIndex) {
@@ -269,7 +277,7 @@ export function installCheckpoint(node: Node, from: Address, m: InstallCheckpoin
   return true;
 }
 
-/** Takes over what the checkpoint holds: here, and at recovery (D7). */
+/** Loads a checkpoint into the node, on installation and on recovery (D7). */
 export function restore(node: Node, checkpoint: Checkpoint): void {
   node.machine.load(checkpoint.state);
   node.appliedIndex = checkpoint.index;

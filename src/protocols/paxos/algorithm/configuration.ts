@@ -1,17 +1,17 @@
-// Who the members are, slot by slot (M1–M7): configurations come through the log, each governs from a slot on. Values.
+// Cluster membership (M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Node } from './node.ts';
 import { isWitness, quorumSize, type Phase } from './quorums.ts';
 
 export interface Configuration {
-  /** The first slot that it governs. */
+  /** The first slot that uses this configuration. */
   readonly from: Slot;
-  /** The slot that holds it; 0 for the one that the cluster began with. */
+  /** The slot that contains the configuration entry; 0 for the initial configuration. */
   readonly slot: Slot;
   readonly members: readonly NodeId[];
 }
 
-/** The configuration that governs the slot, as far as this node knows: the last that begins at or before it. */
+/** Returns the last configuration known to this node that starts at or before `slot`. */
 export function governing(node: Pick<Node, 'configurations'>, slot: Slot): Configuration {
   const { configurations } = node;
   let i = configurations.length - 1;
@@ -19,14 +19,14 @@ export function governing(node: Pick<Node, 'configurations'>, slot: Slot): Confi
   return configurations[i]!;
 }
 
-/** Those that govern the next slot to be chosen, or one after it: whose quorums a leader needs (L1). */
+/** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (L1). */
 export function inForce(node: Node): readonly Configuration[] {
   const { configurations } = node;
   const first = governing(node, node.commitIndex + 1);
   return first === configurations[0] ? configurations : configurations.slice(configurations.indexOf(first));
 }
 
-/** Every member of a configuration in force, once. */
+/** Returns the union of the members of all active configurations. */
 export function membersInForce(node: Node): readonly NodeId[] {
   const all = inForce(node);
   if (all.length === 1) return all[0]!.members;
@@ -41,40 +41,42 @@ export function bitsOf(nodes: Iterable<NodeId>): number {
   return bits;
 }
 
-/** How many of the members have their bit set. */
+/** Counts the members whose bit is set. */
 export function countMembers(members: readonly NodeId[], bits: number): number {
   let n = 0;
   for (const m of members) if ((bits & bitOf(m)) !== 0) n++;
   return n;
 }
 
-/** How many of the members make a quorum, unless the switch takes one away. */
+/** Returns the quorum size, reduced by one if `small-quorum` is set. */
 export const neededOf = ({ settings }: Node, c: Pick<Configuration, 'members'>, phase: Phase): number =>
   Math.max(1, quorumSize(settings, c.members.length, phase) - (settings.broken.has('small-quorum') ? 1 : 0));
 
-/** Whether the nodes with their bit set hold a quorum of the configuration. */
+/** Whether the nodes in `bits` form a quorum of the configuration. */
 export const isQuorum = (node: Node, c: Pick<Configuration, 'members'>, bits: number, phase: Phase): boolean =>
   countMembers(c.members, bits) >= neededOf(node, c, phase);
 
-/** Whether they hold a quorum of every configuration in force (L1). */
+/** Whether the nodes in `bits` form a quorum of every active configuration (L1). */
 export const isQuorumOfAll = (node: Node, bits: number, phase: Phase): boolean =>
   inForce(node).every((c) => isQuorum(node, c, bits, phase));
 
 /** M1: the newest configuration that this node has applied. */
 export const newestConfiguration = (node: Node): Configuration => node.configurations.at(-1)!;
 
-/** Whether the node is in a configuration in force: until a new one governs, the members of the old one are needed, and may lead. */
+/**
+ * Whether the node is in an active configuration. Until a new configuration takes effect, the old members are still needed and may lead.
+ */
 const isInForce = (node: Node, id: NodeId): boolean => inForce(node).some((c) => c.members.includes(id));
 
-/** Whether this node is a member. A learner is not; nor one that was removed, or has been told so. */
+/** Whether this node is a member. False for a learner, and for a node that was removed or notified of its removal. */
 export const isMember = (node: Node): boolean =>
   isInForce(node, node.id) && (node.removedBy === 0 || node.removedBy < newestConfiguration(node).slot);
 
-/** W1: a member that is no witness. */
+/** W1: only a member that is not a witness may lead. */
 export const mayLead = (node: Node): boolean => isMember(node) && !isWitness(node.settings, node.id);
 
-/** W1: the members in force that hold the state. */
+/** W1: returns the active members that store state, which excludes witnesses. */
 export const replicasInForce = (node: Node): readonly NodeId[] => membersInForce(node).filter((m) => !isWitness(node.settings, m));
 
-/** A4: a member once, and in no configuration in force. A newcomer that is not known yet is not removed. */
+/** A4: whether the node is a former member that is in no active configuration. An unknown new node does not count as removed. */
 export const isRemoved = (node: Node, id: NodeId): boolean => node.retired.includes(id) && !isInForce(node, id);

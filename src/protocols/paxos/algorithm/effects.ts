@@ -1,4 +1,4 @@
-// What a node is told, and what it wants done in return. The node itself touches nothing: `step` is pure.
+// The inputs of a node and the effects that it returns. `step` performs no I/O; the caller executes the effects.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
 import type { Entry, OperationResult } from '../../common/entry.ts';
@@ -20,17 +20,17 @@ export type TimerName =
   | 'lease';
 
 export type NodeInput =
-  /** `isNew`: its disk has just been made, and it has never run. */
+  /** `isNew` is true on the first start with a fresh disk. */
   | { readonly kind: 'start'; readonly isNew: boolean }
   | { readonly kind: 'message'; readonly from: Address; readonly message: Message }
   | { readonly kind: 'timer'; readonly timer: TimerName }
-  /** A person or a scenario asks for what a time-out would do. */
+  /** A user or scenario forces an election. */
   | { readonly kind: 'campaign'; readonly round?: number; readonly proposer?: true }
-  /** An operator asks the leader to let another node lead (H1). */
+  /** An operator requests a leadership transfer (H1). */
   | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** An operator asks the leader for other members (M1). `policy`: M2 or M3. */
+  /** An operator requests a membership change (M1). `policy` selects M2 or M3. */
   | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
-  /** An operator gives the change up that is under way (M7). */
+  /** An operator cancels the membership change in progress (M7). */
   | { readonly kind: 'cancel-reconfigure' };
 
 export type WhyCandidate = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
@@ -40,28 +40,28 @@ export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 export type Effect =
   | { readonly kind: 'send'; readonly to: Address; readonly message: Message }
   /**
-   * A record for the log, and the messages that must wait until it, and all written before it, is synced. Nothing else releases them.
-   * A message to the node itself is delivered at the sync, without the network. `record` null: only wait for what is written already.
-   * `lazy`: the record may ride along with a later sync.
+   * Appends `record` to the log. The messages in `then` are held until this record and all earlier records are synced. A message to the
+   * node itself is delivered at the sync, bypassing the network. A null `record` only waits for earlier writes. A `lazy` record may be
+   * included in a later sync.
    */
   | { readonly kind: 'write'; readonly record: DiskRecord | null; readonly then: readonly Outgoing[]; readonly lazy?: boolean }
-  /** Fires once, after a time drawn from [min, max]; replaces the timer of that name. */
+  /** Sets a one-shot timer with a random delay in [min, max], replacing any timer with the same name. */
   | { readonly kind: 'timer'; readonly timer: TimerName; readonly min: Micros; readonly max: Micros }
   | { readonly kind: 'cancel'; readonly timer: TimerName }
-  /** C5: the node handles nothing for this long. */
+  /** C5: blocks the node for this duration. */
   | { readonly kind: 'busy'; readonly micros: Micros }
   | Note;
 
-/** One command's outcome when its slot was applied. */
+/** The outcome of one command in an applied slot. */
 export interface AppliedResult {
   readonly session: SessionId;
   readonly sequence: number;
   readonly result: OperationResult;
-  /** S2: the session table answered; nothing changed. */
+  /** S2: true for a duplicate that was answered from the session table without changing state. */
   readonly repeated: boolean;
 }
 
-/** What took effect in the node's memory at this event: for the event list, the exports and the checks. */
+/** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
 export type Note =
   | {
       readonly kind: 'recover';
@@ -70,11 +70,11 @@ export type Note =
       readonly applied: Slot;
       readonly damage: string | null;
     }
-  /** A1: promised `ballot`; `previous` was promised before. */
+  /** A1: the node promised `ballot`, replacing `previous`. */
   | { readonly kind: 'promise'; readonly ballot: Ballot; readonly previous: Ballot; readonly votes: number }
-  /** A1, A3, A5: refused because `promised` is higher. */
+  /** A1, A3, A5: the node rejected a message because `promised` is higher. */
   | { readonly kind: 'refuse'; readonly what: MessageType; readonly ballot: Ballot; readonly promised: Ballot; readonly slot?: Slot }
-  /** E5: asks whether it may start an election (`node`: itself); says yes or no to another; counts the answer of another. */
+  /** E5: the node requested pre-votes (`node` is itself), granted or denied another node's request, or counted a reply. */
   | {
       readonly kind: 'pre-vote';
       readonly stage: 'asked' | 'granted' | 'refused' | 'counted';
@@ -85,17 +85,20 @@ export type Note =
       readonly count?: number;
       readonly needed?: number;
     }
-  /** E1–E4: starts an election. */
+  /** E1–E4: the node started an election. */
   | {
       readonly kind: 'candidate';
       readonly ballot: Ballot;
       readonly firstSlot: Slot;
       readonly why: WhyCandidate;
     }
-  /** A promise counted by the candidate. */
+  /** The candidate counted a promise. */
   | { readonly kind: 'promised'; readonly ballot: Ballot; readonly by: NodeId; readonly count: number; readonly needed: number }
   | { readonly kind: 'lead'; readonly ballot: Ballot; readonly quorum: readonly NodeId[] }
-  /** L7: `seen`: the higher ballot; none where others have chosen what its own did not propose, or (E6) no quorum answers. */
+  /**
+   * L7: the node stepped down. `seen` is the higher ballot, or `NO_BALLOT` if an entry that it did not propose was chosen or no quorum
+   * responds (E6).
+   */
   | {
       readonly kind: 'step-down';
       readonly ballot: Ballot;
@@ -103,26 +106,29 @@ export type Note =
       readonly was: 'leader' | 'candidate';
       readonly why: 'higher-ballot' | 'overtaken' | 'no-quorum' | 'transfer';
     }
-  /** E7, E8: what a round of ballot leader election changed. `ballot`: the one elected, or else its own. */
+  /** E7, E8: the result of a ballot leader election round. `ballot` is the elected ballot, or otherwise the node's own. */
   | { readonly kind: 'ble'; readonly stage: 'connected' | 'disconnected' | 'raised' | 'elected'; readonly ballot: Ballot }
-  /** F4: Accepts go to these from now on. */
+  /** F4: the leader sends further Accepts only to `quorum`. */
   | { readonly kind: 'thrifty'; readonly quorum: readonly NodeId[] }
-  /** H1–H3: where a leadership transfer stands. `sent`: the leader has stepped down. */
+  /** H1–H3: progress of a leadership transfer. At stage `sent`, the leader has stepped down. */
   | {
       readonly kind: 'transfer';
       readonly stage: 'asked' | 'preferred' | 'refused' | 'draining' | 'sent' | 'given-up';
       readonly to: NodeId;
       readonly why?: TransferRefusal;
     }
-  /** E4: its command is chosen; in Basic mode nobody stays leader. */
+  /** E4: a Basic mode leader stepped down after its command was chosen. */
   | { readonly kind: 'abdicate'; readonly ballot: Ballot }
-  /** E1, E3: nothing heard of the leader for a time-out, and no reason to start an election. */
+  /** E1, E3: the leader was silent for a timeout, but the node has no reason to start an election. */
   | { readonly kind: 'lose-leader'; readonly leader: NodeId }
-  /** E2: waits before it starts another election. */
+  /** E2: the node waits before starting another election. */
   | { readonly kind: 'back-off'; readonly attempts: number }
-  /** A follower hears of a leader for the first time. */
+  /** A follower learned of a new leader. */
   | { readonly kind: 'follow'; readonly leader: NodeId; readonly ballot: Ballot }
-  /** L3, L4: `adopted`: the entry of the highest ballot (`from`) that the quorum reported, by `reporters`; `filled`: none was reported. */
+  /**
+   * L3, L4: the leader proposed an entry. `adopted` is the entry that `reporters` reported with the highest ballot (`from`). `filled` means
+   * that no vote was reported.
+   */
   | {
       readonly kind: 'propose';
       readonly slot: Slot;
@@ -132,9 +138,9 @@ export type Note =
       readonly from?: Ballot;
       readonly reporters?: readonly NodeId[];
     }
-  /** A3: voted; in memory from now on, on disk after the sync. `again`: the vote was there already. */
+  /** A3: the node voted. The vote is durable only after the sync. `again` marks a duplicate. */
   | { readonly kind: 'vote'; readonly slot: Slot; readonly ballot: Ballot; readonly entry: Entry; readonly again: boolean }
-  /** R1: the leader counts a vote. */
+  /** R1: the leader counted a vote. */
   | {
       readonly kind: 'count';
       readonly slot: Slot;
@@ -143,7 +149,7 @@ export type Note =
       readonly count: number;
       readonly needed: number;
     }
-  /** This node has just learned that the slot is chosen. */
+  /** The node learned that the slot is chosen. */
   | {
       readonly kind: 'chosen';
       readonly slot: Slot;
@@ -151,7 +157,7 @@ export type Note =
       readonly entry: Entry;
       readonly how: 'quorum' | 'commit-index' | 'catch-up';
     }
-  /** R3. `digest`: of state and sessions after it. */
+  /** R3: the node applied a slot. `digest` covers the resulting state and sessions. */
   | {
       readonly kind: 'apply';
       readonly slot: Slot;
@@ -159,7 +165,7 @@ export type Note =
       readonly digest: number;
       readonly results: readonly AppliedResult[];
     }
-  /** C1, C5: `begun`: frozen, being serialised; `written`: in the write cache; `saved`: synced. */
+  /** C1, C5: checkpoint progress: `begun` (captured and being serialized), `written` (in the write cache) or `saved` (synced). */
   | {
       readonly kind: 'checkpoint';
       readonly index: Slot;
@@ -167,17 +173,17 @@ export type Note =
       readonly bytes: number;
       readonly stage: 'begun' | 'written' | 'saved';
     }
-  /** C4: the leader names the index at which all take a checkpoint. */
+  /** C4: the leader announced the index of a coordinated checkpoint. */
   | { readonly kind: 'name-checkpoint'; readonly index: Slot }
-  /** D6: the log up to here is cut; whoever runs the effects removes the rows. */
+  /** D6: the log was truncated through `index`. The caller must delete the corresponding rows. */
   | { readonly kind: 'truncate'; readonly index: Slot }
-  /** R5: the checkpoint goes to a node whose next slot is gone here. */
+  /** R5: the node sent its checkpoint to a peer that needs a truncated slot. */
   | { readonly kind: 'offer'; readonly to: NodeId; readonly index: Slot; readonly bytes: number }
-  /** C6. */
+  /** C6: the node installed a checkpoint from a peer. */
   | { readonly kind: 'install'; readonly index: Slot; readonly digest: number; readonly from: NodeId; readonly members: readonly NodeId[] }
-  /** M1: `members` govern from slot `from` on. */
+  /** M1: `members` take effect at slot `from`. */
   | { readonly kind: 'configuration'; readonly slot: Slot; readonly from: Slot; readonly members: readonly NodeId[] }
-  /** M2, M5, M6, M7, A4: where a change of membership stands. */
+  /** M2, M5, M6, M7, A4: progress of a membership change. */
   | {
       readonly kind: 'membership';
       readonly stage:
@@ -194,21 +200,26 @@ export type Note =
         | 'handed-over';
       readonly members: readonly NodeId[];
     }
-  /** Q2–Q5: a read that did not go through the log. */
+  /** Q2–Q5: progress of a read that bypasses the log. */
   | {
       readonly kind: 'read';
       readonly session: SessionId;
       readonly sequence: number;
       readonly mode: ReadMode;
-      /** asked: waits for a quorum or a lease; confirmed: by what; answered, with the applied index and how far behind that was. */
+      /**
+       * `asked`: waiting for a quorum or lease. `confirmed`: see `by`. `answered`: `index` is the applied index and `behind` is its lag.
+       */
       readonly stage: 'asked' | 'confirmed' | 'answered';
       readonly by?: 'quorum' | 'lease' | 'nothing';
-      /** The ballot in which it was confirmed. */
+      /** The ballot in which the read was confirmed. */
       readonly ballot?: Ballot;
       readonly index: Slot;
       readonly behind: number;
     }
-  /** Q3, Q4: `granted`: an acceptor, or the leader to a follower, is bound until `until`; `held`: this node may answer until then; `refused`: a Prepare, because of it. Own clock. */
+  /**
+   * Q3, Q4: a lease event. `granted`: an acceptor, or a leader granting to a follower, is bound until `until`. `held`: this node may serve
+   * reads until then. `refused`: the lease blocked a Prepare. Times are on the node's local clock.
+   */
   | {
       readonly kind: 'lease';
       readonly what: 'granted' | 'held' | 'refused';
@@ -216,7 +227,7 @@ export type Note =
       readonly node: NodeId;
       readonly until: Micros;
     }
-  /** A request waits for room in the window (L4), for this node to lead, for a batch to fill (B1), or for a change of members (M2). */
+  /** A request was queued until the window has room (L4), this node leads, a batch fills (B1), or a membership change completes (M2). */
   | {
       readonly kind: 'queue';
       readonly session: SessionId;
@@ -224,13 +235,13 @@ export type Note =
       readonly why: 'window' | 'no-leader' | 'learning' | 'batch' | 'membership' | 'transfer';
       readonly length: number;
     }
-  /** The request is known: already proposed here, or answered before (S2). */
+  /** The request is a duplicate that was already proposed or answered (S2). */
   | { readonly kind: 'known'; readonly session: SessionId; readonly sequence: number; readonly why: 'in-flight' | 'answered' }
-  /** R2, L2: asks a peer for chosen entries. */
+  /** R2, L2: the node requested chosen entries from a peer. */
   | { readonly kind: 'ask'; readonly from: NodeId; readonly fromSlot: Slot; readonly upTo: Slot }
-  /** L6: sends again to those who have not answered. */
+  /** L6: the node resent a message to peers that have not replied. */
   | { readonly kind: 'resend'; readonly what: 'Prepare' | 'Accept'; readonly slots: readonly Slot[]; readonly to: readonly NodeId[] }
-  /** The message changes nothing here. */
+  /** The node ignored a message. */
   | {
       readonly kind: 'ignore';
       readonly what: MessageType;

@@ -1,4 +1,4 @@
-// When an election begins, and who may take the lead where links fail in part: E5, E6, and leases that outlive their leader (Q3, Q4).
+// Tests elections under partial connectivity (E5, E6) and leases that outlive their leader (Q3, Q4).
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import type { Message } from './messages.ts';
@@ -24,7 +24,7 @@ const says = (granted: boolean, promised = ballot(0, 0)): Message => ({
 });
 
 describe('a pre-vote', () => {
-  it('[E5] comes before the ballot is raised, and the election begins above what others have promised', () => {
+  it('[E5] precedes raising the ballot, and the election starts above the promises of other nodes', () => {
     const n1 = up(1, { preVote: true });
     const out = fire(n1, 'election');
     expect(sends(out, 'PreVote').map((s) => s.to)).toEqual([2, 3]);
@@ -34,23 +34,23 @@ describe('a pre-vote', () => {
     expect(notes(say(n1, 3, says(true)), 'candidate')[0]!.ballot).toEqual(ballot(8, 1));
   });
 
-  it('[E5] is refused for T after a leader was heard, and promises nothing', () => {
+  it('[E5] is denied for T after hearing from a leader, and makes no promise', () => {
     const n2 = up(2, { preVote: true });
     at(n2, 1_000, 1, heartbeat(1, 1));
     const answer = (now: number, from = 3) => sends(at(n2, now, from, asks(2, from)), 'PreVoteReply')[0]!.message.granted;
     expect([answer(200_999), answer(201_000)]).toEqual([false, true]);
-    expect(answer(2_000, 1)).toBe(true); // the leader itself asks: it leads no more
+    expect(answer(2_000, 1)).toBe(true); // The request comes from the leader itself, so it has stopped leading.
     expect(n2.promised.round).toBe(0);
   });
 
-  it('[E5] is not needed where a person asks, in Basic mode, or where it is off', () => {
+  it('[E5] is skipped for a user-requested election, in Basic mode, or when disabled', () => {
     const started = (out: Effect[]) => notes(out, 'candidate').length;
     expect(started(step(up(1, { preVote: true }), { kind: 'campaign' }, 0))).toBe(1);
     expect(started(fire(up(1), 'election'))).toBe(1);
   });
 });
 
-it('[E6] a leader that no quorum has answered for 2T steps down', () => {
+it('[E6] a leader steps down after 2T without replies from a quorum', () => {
   const n1 = leader({ checkQuorum: true });
   const tick = (now: number) => notes(step(n1, { kind: 'timer', timer: 'heartbeat' }, now), 'step-down').map((n) => n.why);
   expect(tick(400_000)).toEqual([]);
@@ -70,7 +70,7 @@ describe('a lease', () => {
     expect(notes(at(n3, 20_000, 1, prepare), 'promise')).toEqual([]);
   });
 
-  it('[Q3] after a restart binds the node to nobody in particular, whose heartbeats it hears meanwhile', () => {
+  it('[Q3] blocks all promises for one lease period after a restart, even if heartbeats arrive', () => {
     const n3 = up(3, leased);
     step(n3, { kind: 'start', isNew: false }, 0);
     at(n3, 10_000, 1, heartbeat(1, 1));

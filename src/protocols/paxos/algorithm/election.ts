@@ -1,5 +1,5 @@
-// When an election begins (E1–E6): no leader was heard for a time-out, or a request waits where none is known. Before it raises a ballot, a node asks
-// the others whether they would promise one: a node that others cannot answer, or do not need, then deposes nobody.
+// Election triggers (E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its ballot, a
+// node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
 import { answerRemoved, noteRound } from './acceptor.ts';
 import type { Ballot } from './ballot.ts';
@@ -24,10 +24,13 @@ import { isWitness } from './quorums.ts';
 import { redirectQueue } from './replies.ts';
 import { growth, setElectionTimer } from './role.ts';
 
-/** E5: answers are forgotten after so many time-outs. Until then a late one counts: a time-out may be shorter than the network needs. */
+/**
+ * E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than the
+ * network delay.
+ */
 const MAX_ASKS = 8;
 
-/** E1: no leader was heard for a time-out. E3: in lazy mode that only ends the belief in a leader, unless requests wait. */
+/** E1: handles the election timeout. E3: in lazy mode the node only forgets the leader, unless requests are queued. */
 export function onElectionTimeout(node: Node, now: Micros, out: Effect[]): void {
   if (node.role !== 'follower') return;
   if (!isMember(node)) {
@@ -35,7 +38,7 @@ export function onElectionTimeout(node: Node, now: Micros, out: Effect[]): void 
     return;
   }
   node.expecting = false;
-  // W1, E8: here no time-out starts an election.
+  // W1, E8: a timeout starts no election on a witness or under ballot leader election.
   if (isWitness(node.settings, node.id) || node.ble !== null) {
     loseLeader(node, out);
     return redirectQueue(node, out);
@@ -43,14 +46,14 @@ export function onElectionTimeout(node: Node, now: Micros, out: Effect[]): void 
   if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
   if (node.settings.election !== 'eager' && node.queue.length === 0) {
     loseLeader(node, out);
-    node.attempts = 0; // E2: it has waited, and nothing waits for it
+    node.attempts = 0; // E2: the backoff is over and no request is queued.
     node.preVote = null;
     return;
   }
   startElection(node, node.attempts > 0 ? 'retry' : 'timeout', now, out);
 }
 
-/** E10: a person asks for an election. */
+/** E10: handles a user's request to start an election. */
 export function onAskedToCampaign(
   node: Node,
   { round = 0, proposer }: Extract<NodeInput, { kind: 'campaign' }>,
@@ -63,7 +66,7 @@ export function onAskedToCampaign(
   campaign(node, 'asked', now, out);
 }
 
-/** E5: asks for pre-votes first, unless that is switched off; in Basic mode every command is to run Phase 1 (E4). */
+/** E5: runs a pre-vote first, unless it is disabled or the node is in Basic mode, where every command runs Phase 1 (E4). */
 export function startElection(node: Node, why: WhyCandidate, now: Micros, out: Effect[]): void {
   if (!node.settings.preVote || node.settings.election === 'basic') return campaign(node, why, now, out);
   if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
@@ -83,8 +86,8 @@ function loseLeader(node: Node, out: Effect[]): void {
 }
 
 /**
- * E5: yes, unless it leads, has granted a lease (Q3), or has heard another leader, or promised a ballot, less than T ago. It promises nothing by that, and its own time-out
- * goes on: a node that asks and asks keeps nobody else from an election.
+ * E5: grants the pre-vote unless this node leads, has granted a lease (Q3), or within the last T has heard from another leader or promised
+ * a ballot. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another node's election.
  */
 export function onPreVote(node: Node, from: Address, m: PreVote, now: Micros, out: Effect[]): void {
   if (isRemoved(node, from)) return answerRemoved(node, from, 'PreVote', out);
@@ -94,7 +97,7 @@ export function onPreVote(node: Node, from: Address, m: PreVote, now: Micros, ou
   out.push({ kind: 'send', to: from, message: { type: 'PreVoteReply', ballot: m.ballot, granted, promised: node.promised } });
 }
 
-/** E5: the last answer of each node counts. With a quorum of every configuration in force it becomes a candidate. */
+/** E5: counts the latest reply from each node. The node becomes a candidate once it has a quorum of every active configuration. */
 export function onPreVoteReply(node: Node, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
   noteRound(node, m.promised);
   const p = node.preVote;
@@ -121,7 +124,10 @@ function campaignIfWanted(node: Node, now: Micros, out: Effect[]): void {
   if (node.preVote !== null && isQuorumOfAll(node, node.preVote.granted, 'both')) campaign(node, node.preVote.why, now, out);
 }
 
-/** M6, A4: a leader may be gone before those who come after it know that they do. Until a member says that it knows, it tells them; returns whether it will again. */
+/**
+ * M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the change.
+ * Returns whether to retry.
+ */
 function remindMembers(node: Node, out: Effect[]): boolean {
   const { slot, members } = newestConfiguration(node);
   if (!node.retired.includes(node.id) || members.includes(node.id) || node.removedBy >= slot) return false;

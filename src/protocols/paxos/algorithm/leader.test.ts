@@ -1,4 +1,3 @@
-// From promises to a leader, from votes to a choice: L1–L7, R1, D3, D5.
 import { describe, expect, it } from 'vitest';
 import { freeze } from './checkpoint.ts';
 import type { Effect } from './effects.ts';
@@ -16,7 +15,7 @@ const promise = (votes: [number, number, string][] = [], chosenUpTo = 0, round =
 });
 const accepted = (slot: number, round = 1) => ({ type: 'Accepted', ballot: ballot(round, 1), slot }) as const;
 
-/** n1 of five, standing with 5.n1; the promises arrive. */
+/** Makes n1 a candidate with ballot 5.n1 in a five-node cluster and delivers the promises. */
 function elected(...promises: ReturnType<typeof promise>[]): { n1: Node; out: Effect[] } {
   const n1 = up(1, { members: [1, 2, 3, 4, 5] });
   n1.roundSeen = 4;
@@ -27,7 +26,7 @@ function elected(...promises: ReturnType<typeof promise>[]): { n1: Node; out: Ef
 }
 
 describe('a leader', () => {
-  it('[L1] needs promises from a quorum; one node’s counts once', () => {
+  it('[L1] needs promises from a quorum and counts each node once', () => {
     const n1 = up(1, { members: [1, 2, 3, 4, 5] });
     const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;
     say(n1, 1, own);
@@ -42,7 +41,7 @@ describe('a leader', () => {
     expect(notes(fire(n1, 'election'), 'lead')[0]!.quorum).toEqual([]);
   });
 
-  it('[L2] learns what is chosen already, proposes nothing there, and after a time-out re-proposes it', () => {
+  it('[L2] learns already chosen slots instead of proposing them, and re-proposes them after a timeout', () => {
     const { n1, out } = elected(
       promise(
         [
@@ -62,7 +61,7 @@ describe('a leader', () => {
     ]);
   });
 
-  it('[L3] adopts the highest-ballot vote reported, fills the rest with no-ops, up to the highest slot seen', () => {
+  it('[L3] adopts the highest-ballot vote per slot and fills gaps with no-ops up to the highest reported slot', () => {
     const { out } = elected(
       promise([
         [1, 2, 'old'],
@@ -87,7 +86,7 @@ describe('a leader', () => {
     expect(notes(out, 'propose').map((p) => p.slot)).toEqual([3]);
   });
 
-  it('[L5] proposes one entry for a repeated request, in one slot', () => {
+  it('[L5] proposes a repeated request only once', () => {
     const n1 = leader();
     say(n1, 101, request('v'));
     const out = say(n1, 101, request('v'));
@@ -95,7 +94,7 @@ describe('a leader', () => {
     expect(n1.leadership!.proposals.size).toBe(1);
   });
 
-  it('[L6] sends again what has been open for an interval, to those who have not answered', () => {
+  it('[L6] resends proposals that have been open for an interval to nodes that have not replied', () => {
     const n1 = leader();
     say(n1, 101, request('v'));
     say(n1, 1, accepted(1));
@@ -103,7 +102,7 @@ describe('a leader', () => {
     expect(sends(fire(n1, 'resend'), 'Accept').map((s) => s.to)).toEqual([2, 3]);
   });
 
-  it('[L7] steps down on a higher ballot; a request not proposed is redirected, one proposed stays unanswered', () => {
+  it('[L7] steps down on a higher ballot, redirects queued requests and leaves proposed requests unanswered', () => {
     const n1 = leader({ window: 1 });
     say(n1, 101, request('a', 101_000));
     say(n1, 102, request('b', 102_000));
@@ -113,19 +112,19 @@ describe('a leader', () => {
     expect(sends(out, 'Reply')).toEqual([]);
   });
 
-  it('[L7] [R2] steps down when it learns what a higher ballot has chosen: its followers would take their votes for that', () => {
+  it('[L7] [R2] steps down on learning an entry chosen by a higher ballot, so that followers do not commit the wrong votes', () => {
     const reply = (second: string) =>
       ({ type: 'CatchUpReply', fromSlot: 1, entries: [put('x', 'old'), put('x', second)], commitIndex: 2 }) as const;
     const n1 = leader({}, [], 1);
     const { message } = sends(say(n1, 101, request('mine')), 'Accept')[0]!;
-    expect(message.slot).toBe(2); // while it learns slot 1
+    expect(message.slot).toBe(2); // The leader is still learning slot 1.
     const out = say(n1, 2, reply('theirs'));
     expect(notes(out, 'step-down')).toHaveLength(1);
     expect(sends(fire(n1, 'heartbeat'), 'Heartbeat')).toEqual([]);
     expect(n1.commitIndex).toBe(2);
   });
 
-  it('[L7] [C6] and when a checkpoint covers what Phase 1 did not show; one over slots that it proposes in is not installed', () => {
+  it('[L7] [C6] steps down when a checkpoint covers slots not seen in Phase 1, and ignores one that covers its open proposals', () => {
     const checkpoint = { ...freeze(up(2)), index: 2 };
     const offered = (n1: Node): Effect[] => say(n1, 2, { type: 'InstallCheckpoint', checkpoint });
     const overtaken = leader({}, [], 1);
@@ -137,12 +136,12 @@ describe('a leader', () => {
     expect(proposing.appliedIndex).toBe(0);
   });
 
-  it('[L2] [L7] and when nobody of its quorum has voted where somebody knows a slot to be chosen', () => {
+  it('[L2] [L7] steps down when its quorum reports no vote for a slot known to be chosen', () => {
     const n1 = leader({}, [], 1);
     expect(notes(fire(n1, 'learn'), 'step-down')).toHaveLength(1);
   });
 
-  it('[R1] a slot is chosen by votes of a quorum in one ballot, each node’s counted once', () => {
+  it('[R1] chooses a slot with a quorum of votes in one ballot, counting each node once', () => {
     const n1 = leader();
     say(n1, 101, request('v'));
     expect(notes(say(n1, 2, accepted(1)), 'chosen')).toEqual([]);
@@ -151,7 +150,7 @@ describe('a leader', () => {
     expect(notes(say(n1, 3, accepted(1)), 'chosen')).toHaveLength(1);
   });
 
-  it('[D3] sends Accept at once, and counts its own vote when that is synced', () => {
+  it('[D3] sends Accept immediately and counts its own vote after the sync', () => {
     const n1 = leader();
     const out = say(n1, 101, request('v'));
     expect(sends(out, 'Accept').map((s) => s.to)).toEqual([2, 3]);

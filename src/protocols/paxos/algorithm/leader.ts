@@ -1,4 +1,4 @@
-// The leader: from its quorum's promises to proposals, votes counted, slots chosen (L1–L6, R1, D3, D5).
+// The leader role: recovers slots from promises, proposes entries and counts votes (L1–L6, R1, D3, D5).
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
@@ -26,11 +26,11 @@ import { isWitness } from './quorums.ts';
 import { becomeFollower, stepDown } from './role.ts';
 import { noteFastest, votersFor } from './thrifty.ts';
 
-/** L2: a leader that cannot learn what it must starts another election after this many time-outs. */
+/** L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;
 const EVERYONE = -1;
 
-/** L1–L3: elected, it takes over with the promises that it has: learns what is chosen, proposes what may have been, fills what nobody reported. */
+/** L1–L3: makes an elected candidate the leader. Its promises determine which slots to learn, re-propose or fill with no-ops. */
 export function takeOver(node: Node, now: Micros, out: Effect[]): void {
   const promises = [...node.candidacy!.promises];
   node.role = 'leader';
@@ -42,7 +42,7 @@ export function takeOver(node: Node, now: Micros, out: Effect[]): void {
   const l = makeLeadership(node);
   node.leadership = l;
   for (const [by, promise] of promises) mergeReport(node, l, by, promise);
-  for (const m of membersInForce(node)) l.heard.set(m, now); // they have the same time to answer
+  for (const m of membersInForce(node)) l.heard.set(m, now); // Every member gets the same time to respond.
   if (node.settings.broken.has('skip-phase-1')) l.promised = EVERYONE;
   l.nextSlot = l.chosenUpTo + 1;
   out.push({ kind: 'lead', ballot: l.ballot, quorum: promises.map(([n]) => n) });
@@ -90,7 +90,7 @@ function setLeaderTimers(node: Node, out: Effect[]): void {
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
 }
 
-/** L2, L3, M4: what one promise adds: how far the log is chosen and covered, and per slot the vote with the highest ballot. */
+/** L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
 export function mergeReport(node: Node, l: Leadership, by: NodeId, promise: PromiseMessage): void {
   l.promised |= bitOf(by);
   const chosen = Math.max(promise.chosenUpTo, promise.checkpointIndex);
@@ -101,13 +101,13 @@ export function mergeReport(node: Node, l: Leadership, by: NodeId, promise: Prom
   l.checkpointed = Math.max(l.checkpointed, promise.checkpointIndex);
   l.recoverTo = Math.max(l.recoverTo, l.chosenUpTo);
   for (const v of promise.votes) {
-    if (v.slot < l.nextSlot) continue; // proposed in this ballot already
+    if (v.slot < l.nextSlot) continue; // Already proposed in this ballot.
     const known = l.reported.get(v.slot);
     const order = known === undefined ? 1 : compareBallots(v.ballot, known.ballot);
     if (order > 0) l.reported.set(v.slot, { ballot: v.ballot, entry: v.entry, by: [by] });
     else if (order === 0) l.reported.set(v.slot, { ...known!, by: [...known!.by, by] });
     l.recoverTo = Math.max(l.recoverTo, v.slot);
-    // M2: what it governs is not known until it is applied.
+    // M2: the membership of later slots is unknown until a configuration entry is applied.
     if (order > 0 && v.slot > node.commitIndex) noteUnapplied(l, v.slot, node.log.chosen(v.slot) ?? v.entry);
   }
 }
@@ -117,7 +117,7 @@ function noteUnapplied(l: Leadership, slot: Slot, entry: Entry): void {
   else l.unapplied.delete(slot);
 }
 
-/** L2: chosen already, though not known here: learned from whoever knows, or re-proposed when that takes too long. */
+/** L2: requests entries that are chosen but unknown to this leader. They are re-proposed if learning times out. */
 export function learnFirst(node: Node, out: Effect[]): void {
   const { learnFrom, chosenUpTo } = node.leadership!;
   const T = node.settings.electionTimeoutMicros;
@@ -125,7 +125,10 @@ export function learnFirst(node: Node, out: Effect[]): void {
   out.push({ kind: 'timer', timer: 'learn', min: T, max: T });
 }
 
-/** L2: learning took longer than a time-out: what no checkpoint covers is re-proposed; for the rest it asks again, and at last starts a new election. */
+/**
+ * L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to `MAX_LEARN_TRIES`,
+ * before a new election starts.
+ */
 export function onLearnTimeout(node: Node, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.commitIndex >= l.chosenUpTo) return;
@@ -136,20 +139,23 @@ export function onLearnTimeout(node: Node, now: Micros, out: Effect[]): void {
   }
 }
 
-/** L2 again, then L3: proposes what Phase 1 has shown may be chosen, as far as it may. */
+/** L2, L3: re-proposes the entries that Phase 1 showed may be chosen, as far as `mayPropose` allows. */
 export function proposeRecovered(node: Node, l: Leadership, out: Effect[]): void {
   if (l.reproposes) proposeChosen(node, l, out);
   while (node.leadership === l && l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) proposeReported(node, l, l.nextSlot++, out);
 }
 
 /**
- * Q2, Q3: only once every slot found in Phase 1 is chosen and known; and Phase 1 was held with the members that govern the next slot (M4), or
- * others may have chosen there what this leader has not heard of.
+ * Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (M4).
+ * Otherwise, entries unknown to this leader may have been chosen.
  */
 export const phase1IsDone = (node: Node, l: Leadership): boolean =>
   node.commitIndex >= l.recoverTo && isQuorum(node, governing(node, node.commitIndex + 1), l.promised, 'phase1');
 
-/** L1, L4, M2–M4: within α of the commit index, under configurations that are known, with promises from a quorum of the one that governs. */
+/**
+ * L1, L4, M2–M4: a slot may be proposed if it is within α of the commit index, its configuration is known, and a quorum of that
+ * configuration has promised.
+ */
 export function mayPropose(node: Node, l: Leadership, slot: Slot): boolean {
   if (slot > node.commitIndex + node.settings.alpha || node.commitIndex < l.checkpointed) return false;
   if (node.settings.broken.has('two-memberships')) return true;
@@ -157,7 +163,8 @@ export function mayPropose(node: Node, l: Leadership, slot: Slot): boolean {
   return isQuorum(node, governing(node, slot), l.promised, 'phase1');
 }
 
-// L2: a quorum’s reports hold a vote in every slot that is chosen and that no checkpoint covers; else a higher ballot has chosen there since (L7).
+// L2: a quorum's promises report a vote for every chosen slot that no checkpoint covers. A missing vote means that a higher ballot has
+// since chosen the slot (L7).
 function proposeChosen(node: Node, l: Leadership, out: Effect[]): void {
   for (let slot = Math.max(node.commitIndex, l.checkpointed) + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
     if (node.log.chosen(slot) !== undefined || l.proposals.has(slot)) continue;
@@ -167,15 +174,18 @@ function proposeChosen(node: Node, l: Leadership, out: Effect[]): void {
   }
 }
 
-// L3: what may have been chosen is proposed again under its own ballot; where nobody reported a vote, a no-op.
+// L3: re-proposes a possibly chosen entry under the leader's ballot, or a no-op if no vote was reported.
 function proposeReported(node: Node, l: Leadership, slot: Slot, out: Effect[]): void {
-  if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // learned, or proposed, meanwhile
+  if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // Learned or proposed in the meantime.
   const r = l.reported.get(slot);
   if (r !== undefined && !node.settings.broken.has('own-value')) propose(node, slot, r.entry, 'adopted', out, r);
   else propose(node, slot, NOOP, 'filled', out);
 }
 
-/** L5: one entry per (ballot, slot). D3: Accepts leave while its own vote is being synced; that vote counts only after. */
+/**
+ * L5: proposes at most one entry per (ballot, slot). D3: Accepts are sent while the leader's own vote is syncing, and that vote counts only
+ * after the sync.
+ */
 export function propose(node: Node, slot: Slot, entry: Entry, why: 'new' | 'adopted' | 'filled', out: Effect[], reported?: Reported): void {
   const l = node.leadership!;
   const { ballot } = l;
@@ -190,7 +200,7 @@ export function propose(node: Node, slot: Slot, entry: Entry, why: 'new' | 'adop
   writeThenSend(node, writeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
 }
 
-/** R1: a quorum of votes in this ballot makes the slot chosen. */
+/** R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
 export function onAccepted(node: Node, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) {
@@ -214,7 +224,7 @@ export function onAccepted(node: Node, from: Address, m: Accepted, now: Micros, 
   settleChosen(node, m.slot, now, out);
 }
 
-/** R1, Q4: a quorum has voted; the leader takes the slot for chosen when no follower's lease holds it back. */
+/** R1, Q4: marks a slot with a quorum of votes as chosen, unless a follower's lease blocks it. */
 function settleChosen(node: Node, slot: Slot, now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   const p = l.proposals.get(slot)!;
@@ -224,12 +234,12 @@ function settleChosen(node: Node, slot: Slot, now: Micros, out: Effect[]): void 
   advanceCommitIndex(node);
 }
 
-/** Q4: a lease ran out: slots that waited for its holder may go on. */
+/** Q4: retries the slots that were waiting for the holder of an expired lease. */
 export function onLeaseTimer(node: Node, now: Micros, out: Effect[]): void {
   for (const [slot, p] of [...(node.leadership?.proposals ?? [])]) if (p.chosen) settleChosen(node, slot, now, out);
 }
 
-/** Q2: whose acknowledgements count. Q3: when they were asked. M5: how far a newcomer is. C4: who has its checkpoint. */
+/** Records the acknowledged round (Q2), its send time (Q3), the sender's applied index (M5) and its checkpoint (C4). */
 export function onHeartbeatAck(node: Node, from: Address, m: HeartbeatAck, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return;
@@ -243,7 +253,7 @@ export function onHeartbeatAck(node: Node, from: Address, m: HeartbeatAck, now: 
   noteDone(node, from, m.checkpointIndex, out);
 }
 
-/** M6: whether a quorum of the configuration's members has acknowledged that it has applied it, and one of them can lead (W1). */
+/** M6: whether a quorum of the configuration has acknowledged applying it, including a member that can lead (W1). */
 export function isKnown(node: Node, l: Leadership, c: Configuration): boolean {
   let know = c.members.includes(node.id) ? bitOf(node.id) : 0;
   for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) know |= bitOf(n);
@@ -251,13 +261,13 @@ export function isKnown(node: Node, l: Leadership, c: Configuration): boolean {
 }
 
 /**
- * E4: when its command is chosen, and all before it is known, nobody stays leader. The commit index is told once, so it must be whole;
- * the next command runs both phases.
+ * E4: a Basic mode leader steps down once its command is chosen, so the next command runs both phases. The commit index is announced only
+ * once, so all earlier slots must be known first.
  */
 export function abdicateIfServed(node: Node, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
-  // M6: first those whom a new configuration names must know of it.
+  // M6: the members of a new configuration must learn of it first.
   if (l.announces && !isKnown(node, l, newestConfiguration(node))) return;
   sendHeartbeat(node, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
@@ -275,14 +285,14 @@ export function onHeartbeatTimer(node: Node, now: Micros, out: Effect[]): void {
   out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
 }
 
-/** E6: who has answered it during the last 2T, the longest time that a follower waits for a leader; by bits. */
+/** E6: returns a bitmask of the nodes that replied within the last 2T, the longest time that a follower waits for a leader. */
 export function answering(node: Node, l: Leadership, now: Micros): number {
   let bits = bitOf(node.id);
   for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= bitOf(n);
   return bits;
 }
 
-/** To every member and to those that are joining (M5). The leader acknowledges its own (Q3). */
+/** Sends a heartbeat to all members and joining nodes (M5). The leader also grants the lease to itself (Q3). */
 export function sendHeartbeat(node: Node, now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   l.round++;
@@ -294,9 +304,9 @@ export function sendHeartbeat(node: Node, now: Micros, out: Effect[]): void {
   grantLease(node, node.id, now);
 }
 
-/** L6: what has been open for a whole interval is sent again to those who have not answered. */
+/** L6: resends proposals that have been open for a full interval to the members that have not voted. */
 export function resendAccepts(node: Node, now: Micros, out: Effect[]): void {
-  if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // there is no timer for it
+  if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic mode has no heartbeat timer.
   const slots: Slot[] = [];
   const to = new Set<NodeId>();
   for (const [slot, p] of node.leadership!.proposals) {
@@ -305,7 +315,7 @@ export function resendAccepts(node: Node, now: Micros, out: Effect[]): void {
     resendAccept(node, slot, p.entry, p.votes, to, out);
   }
   if (slots.length === 0) return;
-  node.leadership!.fastest = 0; // F4: one of them is silent
+  node.leadership!.fastest = 0; // F4: a member of the thrifty quorum is not responding.
   out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
 }
 

@@ -1,4 +1,3 @@
-// Learning, applying, answering, recovering: R2–R4, S1–S4, D7, D8.
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import { Machine } from '../../common/machine.ts';
@@ -13,18 +12,18 @@ const beat = (round: number, commitIndex: number) =>
   ({ type: 'Heartbeat', ballot: ballot(round, 1), commitIndex, sentAt: 0, round: 1, checkpointAt: 0 }) as const;
 
 describe('a learner', () => {
-  it('[R2] takes its own votes of the leader’s ballot as chosen, and asks for the rest', () => {
+  it('[R2] treats its votes in the leader’s ballot as chosen and requests the other entries', () => {
     const n2 = up(2);
     say(n2, 1, accept(1, 1, 'a'));
     say(n2, 3, { ...accept(1, 2, 'old'), ballot: ballot(1, 3) });
     const out = say(n2, 1, beat(2, 2));
-    expect(notes(out, 'chosen')).toEqual([]); // both votes are of other ballots than 2.n1
+    expect(notes(out, 'chosen')).toEqual([]); // Neither vote is in ballot 2.n1.
     expect(sends(fire(n2, 'catch-up'), 'CatchUpRequest')[0]!.message.fromSlot).toBe(1);
     const reply = { type: 'CatchUpReply', fromSlot: 1, entries: [put('x', 'a'), put('x', 'b')], commitIndex: 2 } as const;
     expect(notes(say(n2, 1, reply), 'chosen').map((c) => c.how)).toEqual(['catch-up', 'catch-up']);
   });
 
-  it('[R2] [L6] waits longer each time that it has asked in vain, and as long for the next entries', () => {
+  it('[R2] [L6] backs off after each unanswered catch-up request and keeps that delay for the next entries', () => {
     const wait = (out: readonly Effect[]): number[] => out.flatMap((e) => (e.kind === 'timer' && e.timer === 'catch-up' ? [e.min] : []));
     const n2 = up(2);
     say(n2, 1, beat(1, 3));
@@ -34,10 +33,10 @@ describe('a learner', () => {
     expect(wait(say(n2, 1, reply(1)))).toEqual([240_000]);
     for (const slot of [2, 3]) say(n2, 1, reply(slot));
     say(n2, 1, beat(1, 4));
-    expect(wait(fire(n2, 'catch-up'))).toEqual([60_000]); // it had caught up
+    expect(wait(fire(n2, 'catch-up'))).toEqual([60_000]); // The delay was reset when the node caught up.
   });
 
-  it('[R2] with believe-commit-index takes any vote as chosen', () => {
+  it('[R2] with believe-commit-index treats any vote as chosen', () => {
     const n2 = up(2, broken('believe-commit-index'));
     say(n2, 1, accept(1, 1, 'a'));
     expect(notes(say(n2, 1, beat(2, 1)), 'chosen')).toHaveLength(1);
@@ -55,7 +54,7 @@ describe('a learner', () => {
     expect(notes(say(careless, 1, beat(1, 2)), 'apply').map((a) => a.slot)).toEqual([2]);
   });
 
-  it('[R4] the node that got the request answers, when it has applied it', () => {
+  it('[R4] the node that received a request replies after applying it', () => {
     const n1 = leader();
     say(n1, 101, request('v'));
     say(n1, 1, { type: 'Accepted', ballot: ballot(1, 1), slot: 1 });
@@ -63,7 +62,7 @@ describe('a learner', () => {
     expect(sends(out, 'Reply')[0]).toMatchObject({ to: 101, message: { sequence: 1, result: { version: 1 }, appliedIndex: 1 } });
   });
 
-  it('[S2] a request answered before is answered again from the table', () => {
+  it('[S2] answers a repeated request from the session table', () => {
     const n1 = leader();
     say(n1, 101, request('v'));
     for (const from of [1, 2]) say(n1, from, { type: 'Accepted', ballot: ballot(1, 1), slot: 1 });
@@ -77,14 +76,14 @@ describe('a learner', () => {
 describe('the state machine', () => {
   const run = (m: Machine, operation: Operation, session = 1, sequence = 1) => m.apply({ session, sequence, operation }, true).result;
 
-  it('[S1] knows a command by session and number', () => {
+  it('[S1] identifies a command by session and sequence number', () => {
     const m = new Machine();
     run(m, { op: 'put', key: 'x', value: 'a' }, 1, 1);
     run(m, { op: 'put', key: 'x', value: 'b' }, 2, 1);
     expect(m.get('x')).toEqual({ value: 'b', version: 2 });
   });
 
-  it('[S2] a repeated number changes nothing; with the rule off it does', () => {
+  it('[S2] ignores a repeated sequence number unless the rule is disabled', () => {
     const m = new Machine();
     const command = { session: 1, sequence: 1, operation: { op: 'put', key: 'x', value: 'a' } } as const;
     expect(m.apply(command, true).repeated).toBe(false);
@@ -100,7 +99,7 @@ describe('the state machine', () => {
     expect(a.digest()).not.toBe(b.digest());
   });
 
-  it('[S4] get, put, delete, compare-and-set; versions rise and never come again', () => {
+  it('[S4] supports get, put, delete and compare-and-set, and never reuses a version', () => {
     const m = new Machine();
     expect(run(m, { op: 'get', key: 'x' }, 1, 1)).toEqual({ version: 0 });
     expect(run(m, { op: 'cas', key: 'x', expect: 0, value: 'a' }, 1, 2)).toEqual({ version: 1, ok: true });
@@ -112,7 +111,7 @@ describe('the state machine', () => {
 });
 
 describe('recovery', () => {
-  it('[D7] takes the largest ballot of any record as promised, and replays what it knew chosen', () => {
+  it('[D7] restores the highest ballot of any record as the promise and replays the chosen entries', () => {
     const n2 = up(2, {}, [
       { type: 'promise', ballot: ballot(1, 1), commitIndex: 0 },
       { type: 'vote', ballot: ballot(3, 3), slot: 1, entry: put('x', 'a'), commitIndex: 0 },
@@ -122,7 +121,7 @@ describe('recovery', () => {
     expect([n2.commitIndex, n2.appliedIndex, n2.machine.get('x')!.value]).toEqual([1, 1, 'a']);
   });
 
-  it('[D7] a learned entry counts before a vote of the same slot', () => {
+  it('[D7] prefers a learned entry to a vote in the same slot', () => {
     const n2 = up(2, {}, [
       { type: 'vote', ballot: ballot(1, 1), slot: 1, entry: put('x', 'voted'), commitIndex: 0 },
       { type: 'learned', slot: 1, entry: put('x', 'chosen'), commitIndex: 0 },
@@ -131,7 +130,7 @@ describe('recovery', () => {
     expect(n2.machine.get('x')!.value).toBe('chosen');
   });
 
-  it('[D7] [D8] a damaged or emptied disk never votes', () => {
+  it('[D7] [D8] a node with a damaged or wiped disk never votes', () => {
     for (const damage of ['record 3 is damaged', null]) {
       const n2 = recoverNode(2, settings(), [], damage);
       step(n2, { kind: 'start', isNew: false }, 0);

@@ -1,4 +1,5 @@
-// Learning what is chosen: from votes, from the leader's commit index, from others who know it (R1, R2, R5). Nothing here can change what is chosen.
+// The learner role: discovers chosen entries from votes, the leader's commit index and peers (R1, R2, R5). It never affects which entries
+// are chosen.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from './ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
@@ -10,14 +11,13 @@ import type { Node } from './node.ts';
 import { isWitness } from './quorums.ts';
 import { resetElectionTimer, stepDownIfOvertaken } from './role.ts';
 
-/** R2: how far beyond its own commit index a follower looks at once. */
+/** R2: maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
-/** Entries in one CatchUpReply. */
 const MAX_CATCH_UP = 64;
-/** L6: the wait for entries asked for grows to so many intervals of sending again. */
+/** L6: maximum catch-up backoff, in resend intervals. */
 const MAX_WAIT = 64;
 
-/** This node now knows that the slot is chosen. What it knows already stays. */
+/** Records that the slot is chosen. Never overwrites a known chosen entry. */
 export function markChosen(
   node: Node,
   slot: Slot,
@@ -31,21 +31,21 @@ export function markChosen(
   out.push({ kind: 'chosen', slot, ballot, entry, how });
 }
 
-/** The commit index goes on over every slot known to be chosen, up to the first gap. */
+/** Advances the commit index over consecutive chosen slots, up to the first gap. */
 export function advanceCommitIndex(node: Node): void {
   const { log, settings } = node;
   if (settings.broken.has('apply-past-gap')) node.commitIndex = Math.max(node.commitIndex, highestChosen(node));
   while (log.chosen(node.commitIndex + 1) !== undefined) node.commitIndex++;
 }
 
-/** The highest slot that it knows to be chosen, perhaps above a gap. */
+/** Returns the highest slot known to be chosen, which may lie above a gap. */
 export function highestChosen(node: Node): Slot {
   let slot = node.log.last();
   while (slot > node.commitIndex && node.log.chosen(slot) === undefined) slot--;
   return slot;
 }
 
-/** R2: told that everything up to `commitIndex` is chosen by the leader of `ballot`, it takes its own votes of that ballot as chosen. */
+/** R2: handles a commit index from the leader of `ballot`. The node's votes in that ballot, up to `commitIndex`, are chosen. */
 export function learnCommitIndex(node: Node, commitIndex: Slot, ballot: Ballot, from: Address, out: Effect[]): void {
   if (commitIndex <= node.commitIndex) return;
   const believes = node.settings.broken.has('believe-commit-index');
@@ -59,10 +59,10 @@ export function learnCommitIndex(node: Node, commitIndex: Slot, ballot: Ballot, 
   if (node.commitIndex < commitIndex) waitForEntries(node, from, commitIndex, out);
 }
 
-// An Accept that is still under way often brings the entry; it asks only after a while.
+// Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
 function waitForEntries(node: Node, peer: NodeId, upTo: Slot, out: Effect[]): void {
   const waits = isBehind(node);
-  // A late Accept brings an older commit index. It must not replace the newer one, which under E4 is told only once.
+  // A late Accept carries an older commit index. It must not replace the newer index, which under E4 is announced only once.
   if (waits && upTo < node.behind!.upTo) return;
   node.behind = { upTo, peer, wait: waits ? node.behind!.wait : 0 };
   const { catchUpMicros } = node.settings;
@@ -71,7 +71,10 @@ function waitForEntries(node: Node, peer: NodeId, upTo: Slot, out: Effect[]): vo
 
 const isBehind = (node: Node): boolean => node.behind !== null && node.behind.upTo > node.commitIndex;
 
-/** Time to ask; or, where it has, the entries are lost or still under way on a narrow link, and asking as often again would only fill that. */
+/**
+ * Requests the missing entries with exponential backoff. An earlier reply may still be in flight on a slow link, which frequent retries
+ * would congest.
+ */
 export function onCatchUpTimer(node: Node, out: Effect[]): void {
   const b = node.behind;
   if (b === null || b.upTo <= node.commitIndex) {
@@ -83,20 +86,20 @@ export function onCatchUpTimer(node: Node, out: Effect[]): void {
   askForEntries(node, known, b.upTo, out);
 }
 
-/** Asks for chosen entries, and again after a while if they do not come: as long as the last ones took, once it knows. */
+/** Requests chosen entries and schedules a retry. While the node is behind, the retry keeps the current backoff delay. */
 export function askForEntries(node: Node, peer: NodeId, upTo: Slot, out: Effect[]): void {
   const fromSlot = node.commitIndex + 1;
   const { resendMicros } = node.settings;
   const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_WAIT * resendMicros) : 0);
   node.behind = { upTo, peer, wait };
   out.push({ kind: 'ask', from: peer, fromSlot, upTo });
-  // W3: a witness may have cut these slots, and has no state to give instead.
+  // W3: a witness may have truncated these slots and has no state to send instead.
   const peers = isWitness(node.settings, peer) ? [peer, ...replicasInForce(node).filter((m) => m !== node.id)] : [peer];
   for (const to of peers) out.push({ kind: 'send', to, message: { type: 'CatchUpRequest', fromSlot } });
   out.push({ kind: 'timer', timer: 'catch-up', min: wait, max: wait + (wait >> 1) });
 }
 
-/** What is known to be chosen may be copied freely. */
+/** Replies with chosen entries, which any node may share, or with the checkpoint if they are truncated. */
 export function onCatchUpRequest(node: Node, from: Address, m: CatchUpRequest, now: Micros, out: Effect[]): void {
   if (m.fromSlot <= node.log.floor && node.checkpoint !== null) return offerCheckpoint(node, from, now, out);
   const last = Math.min(node.commitIndex, m.fromSlot + MAX_CATCH_UP - 1);
@@ -113,7 +116,7 @@ export function onCatchUpRequest(node: Node, from: Address, m: CatchUpRequest, n
   out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
 }
 
-/** Learned entries are written lazily: they can be learned again. */
+/** Learned entries are written lazily, because they can be learned again after a crash. */
 export function onCatchUpReply(node: Node, from: Address, m: CatchUpReply, out: Effect[]): void {
   stepDownIfOvertaken(node, m.fromSlot + m.entries.length - 1, (slot) => m.entries[slot - m.fromSlot], out);
   const before = node.commitIndex;
@@ -129,14 +132,15 @@ export function onCatchUpReply(node: Node, from: Address, m: CatchUpReply, out: 
   else if (node.commitIndex < m.commitIndex) askForEntries(node, from, m.commitIndex, out);
 }
 
-/** Whether it has a proposal open in a slot up to `index`. */
+/** Whether the node has an open proposal in a slot up to `index`. */
 const proposesUpTo = (node: Node, index: Slot): boolean =>
   node.leadership !== null && [...node.leadership.proposals.keys()].some((slot) => slot <= index);
 
-/** C6, R5: what the checkpoint covers is known; the rest is asked for. */
+/** C6, R5: installs the checkpoint and requests any later entries that are still missing. */
 export function onInstallCheckpoint(node: Node, from: Address, m: InstallCheckpoint, out: Effect[]): void {
   stepDownIfOvertaken(node, m.checkpoint.index, () => undefined, out);
-  // L2, R2: a leader that proposes can do without it, and could not tell from it whether the entries chosen there are its own.
+  // L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
+  // were chosen.
   if (proposesUpTo(node, m.checkpoint.index)) {
     out.push({ kind: 'ignore', what: 'InstallCheckpoint', why: 'proposing' });
     return;

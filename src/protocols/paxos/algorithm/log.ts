@@ -1,5 +1,5 @@
-// A node's log in memory: per slot its vote, and the entry that it knows to be chosen. Votes are what its disk will give back;
-// chosen entries can be learned again.
+// A node's in-memory log: its vote and the known chosen entry for each slot. Votes are recovered from disk; chosen entries can be learned
+// again.
 import { Chunked } from '../../../base/chunked.ts';
 import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
@@ -10,11 +10,11 @@ export interface Vote {
   readonly entry: Entry;
 }
 
-/** Owned; copy with `clone()`. Slot numbers are the indices. */
+/** The log, indexed by slot number. Mutable; copy with `clone()`. */
 export class SlotLog {
   private readonly votes: Chunked<Vote>;
   private readonly chosenEntries: Chunked<Entry>;
-  /** D6: everything up to here is covered by a checkpoint and let go. */
+  /** D6: slots up to this index are covered by a checkpoint and have been discarded. */
   floor: Slot;
 
   constructor(votes = new Chunked<Vote>(), chosenEntries = new Chunked<Entry>(), floor = 0) {
@@ -39,17 +39,17 @@ export class SlotLog {
     this.chosenEntries.set(slot, entry);
   }
 
-  /** The highest slot with a vote, or the floor where there is none above it. */
+  /** The highest slot with a vote, or `floor` if that is higher. */
   lastVote(): Slot {
     return Math.max(this.votes.length - 1, this.floor);
   }
 
-  /** The highest slot with a vote or a chosen entry, or the floor where there is none above it. */
+  /** The highest slot with a vote or a chosen entry, or `floor` if that is higher. */
   last(): Slot {
     return Math.max(this.votes.length - 1, this.chosenEntries.length - 1, this.floor);
   }
 
-  /** Lets go of every slot up to `index`, which a checkpoint covers. */
+  /** Discards all slots up to `index`, which a checkpoint must cover. */
   truncate(index: Slot): void {
     if (index <= this.floor) return;
     this.votes.forget(index + 1);

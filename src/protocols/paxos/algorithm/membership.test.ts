@@ -1,4 +1,4 @@
-// Changes of membership (M1–M7, A4) and batches (B1, B2): a leader driven by hand.
+// Tests membership changes (M1–M7, A4) and batching (B1, B2) by driving a leader directly.
 import { describe, expect, it } from 'vitest';
 import type { Effect, MembershipPolicy } from './effects.ts';
 import type { Node } from './node.ts';
@@ -8,21 +8,21 @@ import { ballot, broken, fire, leader, notes, put, request, say, sends, up } fro
 const ask = (node: Node, members: readonly number[], policy: MembershipPolicy): Effect[] =>
   step(node, { kind: 'reconfigure', members, policy }, 0);
 const vote = (node: Node, from: number, slot: number): Effect[] => say(node, from, { type: 'Accepted', ballot: node.ballot, slot });
-/** The leader's own vote and n2's: the slot is chosen. */
+/** Chooses the slot with votes from the leader and n2. */
 const choose = (node: Node, slot: number): Effect[] => [...vote(node, 1, slot), ...vote(node, 2, slot)];
 const ack = (node: Node, from: number, appliedIndex: number): Effect[] =>
   say(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round: 1, appliedIndex, checkpointIndex: 0 });
 const stages = (out: readonly Effect[]): string[] => notes(out, 'membership').map((n) => n.stage);
 
-describe('a change of members', () => {
-  it('[M1] [M3] goes through the log; with α-window it governs α slots later', () => {
+describe('a membership change', () => {
+  it('[M1] [M3] goes through the log and, with α-window, takes effect α slots later', () => {
     const n1 = leader({ alpha: 4, window: 4 });
     expect(notes(ask(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({ type: 'configuration', members: [1, 2], after: 4 });
     const out = choose(n1, 1);
     expect(notes(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
   });
 
-  it('[M2] stop-the-world waits until nothing is open, and proposes nothing above it before it is applied', () => {
+  it('[M2] with stop-the-world drains open proposals and blocks later proposals until it is applied', () => {
     const n1 = leader();
     say(n1, 101, request('a'));
     expect(stages(ask(n1, [1, 2], 'stop-the-world'))).toEqual(['asked', 'draining']);
@@ -48,14 +48,14 @@ describe('a change of members', () => {
     const known = { slot: 2, ballot: ballot(1, 5), entry: put('x', 'chosen before', 103_000) };
     const out = say(n1, 4, { type: 'Promise', ballot: n1.ballot, firstSlot: 2, votes: [known], chosenUpTo: 0, checkpointIndex: 0 });
     expect(stages(out)).toEqual(['promises', 'resumed']);
-    // L3: what a member of the new configuration reports is proposed again; the client's command comes after it.
+    // L3: the entry reported by a new member is re-proposed before the client's command.
     expect(notes(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
       [2, 'adopted'],
       [3, 'new'],
     ]);
   });
 
-  it('[M4] with two-memberships proposes at once', () => {
+  it('[M4] with two-memberships proposes immediately', () => {
     const n1 = leader(broken('two-memberships'));
     ask(n1, [1, 4, 5], 'stop-the-world');
     ack(n1, 4, 0);
@@ -65,7 +65,7 @@ describe('a change of members', () => {
     expect(n1.leadership!.proposals.size).toBe(1);
   });
 
-  it('[M5] waits until a newcomer has caught up', () => {
+  it('[M5] waits until a new member has caught up', () => {
     const n1 = leader({ alpha: 1, window: 1 });
     say(n1, 101, request('a'));
     choose(n1, 1);
@@ -77,7 +77,7 @@ describe('a change of members', () => {
     expect(stages(ack(n1, 4, 1))).toEqual(['caught-up', 'proposed']);
   });
 
-  it('[M6] a leader that is removed hands over when the new members know', () => {
+  it('[M6] a removed leader hands over once the new members have applied the change', () => {
     const n1 = leader();
     ask(n1, [2, 3], 'stop-the-world');
     choose(n1, 1);
@@ -88,15 +88,15 @@ describe('a change of members', () => {
     expect(n1.role).toBe('follower');
   });
 
-  it('[M7] one at a time', () => {
+  it('[M7] is rejected while another change is in progress', () => {
     const n1 = leader({ alpha: 4, window: 4 });
     ask(n1, [1, 2], 'alpha-window');
     expect(stages(ask(n1, [1, 3], 'alpha-window'))).toEqual(['refused']);
     choose(n1, 1);
-    expect(stages(ask(n1, [1, 3], 'alpha-window'))).toEqual(['refused']); // it does not govern yet
+    expect(stages(ask(n1, [1, 3], 'alpha-window'))).toEqual(['refused']); // The first change has not taken effect yet.
   });
 
-  it('[A4] a removed node is told so, and stands no more; a newcomer is not refused', () => {
+  it('[A4] a removed node is notified and stops campaigning, but a new node is not rejected', () => {
     const n2 = up(2);
     const entry = { type: 'configuration', members: [1, 2], after: 1 } as const;
     say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 1, entry, commitIndex: 0 });
@@ -109,7 +109,7 @@ describe('a change of members', () => {
     expect(notes(fire(n3, 'election'), 'candidate')).toEqual([]);
   });
 
-  it('[A4] a member that knows an older configuration is told of the newer one, and asks for what it lacks', () => {
+  it('[A4] a member with an outdated configuration is sent the newer one and requests the missing entries', () => {
     const n2 = up(2);
     const entry = { type: 'configuration', members: [2, 3], after: 1 } as const;
     say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 1, entry, commitIndex: 0 });
@@ -123,7 +123,7 @@ describe('a change of members', () => {
 });
 
 describe('a batch', () => {
-  it('[B1] is proposed when it is full, or when its time is over', () => {
+  it('[B1] is proposed when it is full or its timer expires', () => {
     const n1 = leader({ batchSize: 2, batchMicros: 5_000 });
     expect(notes(say(n1, 101, request('a')), 'propose')).toEqual([]);
     expect(notes(say(n1, 102, request('b', 102_000)), 'propose')[0]!.entry).toMatchObject({
@@ -133,7 +133,7 @@ describe('a batch', () => {
     expect(notes(fire(n1, 'batch'), 'propose')).toHaveLength(1);
   });
 
-  it('[B2] answers each command by itself', () => {
+  it('[B2] produces a separate reply for each command', () => {
     const n1 = leader({ batchSize: 2, batchMicros: 5_000 });
     say(n1, 101, request('a'));
     say(n1, 102, request('b', 102_000));

@@ -1,5 +1,5 @@
-// Changes of membership through the log (M1–M7, A4): asked of the leader, begun when the newcomers have caught up, proposed as an entry, in force
-// when it is applied and a quorum of the new members has promised the leader's ballot.
+// Membership changes go through the log (M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
+// takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { bitOf, countMembers, governing, inForce, isMember, isQuorum, neededOf, newestConfiguration } from './configuration.ts';
 import type { Effect, MembershipPolicy } from './effects.ts';
@@ -18,7 +18,7 @@ const say = (stage: Stage, members: readonly NodeId[], out: Effect[]): void => {
   out.push({ kind: 'membership', stage, members });
 };
 
-/** M7: one change at a time, until the former governs. Only the leader can begin one. */
+/** M7: starts a membership change. Rejected unless this node is the leader and the previous change has taken effect. */
 export function onReconfigure(node: Node, members: readonly NodeId[], policy: MembershipPolicy, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   const open = l !== null && [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex);
@@ -31,7 +31,7 @@ export function onReconfigure(node: Node, members: readonly NodeId[], policy: Me
   if (l.learners.length > 0) sendHeartbeat(node, now, out);
 }
 
-/** M7: the change is given up, as long as it is not proposed. */
+/** M7: cancels a change that has not been proposed yet. */
 export function onCancelReconfigure(node: Node, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.change === null) return say('not-cancelled', newestConfiguration(node).members, out);
@@ -40,7 +40,7 @@ export function onCancelReconfigure(node: Node, out: Effect[]): void {
   l.learners = [];
 }
 
-/** M2, M3, M5: proposes the change when the new members are ready and, stop-the-world, when nothing is open. */
+/** M2, M3, M5: proposes the change once the new members are ready. Stop-the-world also waits for open proposals to drain. */
 export function progressChange(node: Node, l: Leadership, now: Micros, out: Effect[]): void {
   const { change } = l;
   if (change === null || !areReady(node, l, change, now, out)) return;
@@ -56,7 +56,8 @@ export function progressChange(node: Node, l: Leadership, now: Micros, out: Effe
   propose(node, l.nextSlot++, { type: 'configuration', members: change.members, after }, 'new', out);
 }
 
-// M5: the newcomers have caught up, and a quorum of the new members answers now: otherwise the change would halt the cluster.
+// M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt the
+// cluster.
 function areReady(node: Node, l: Leadership, change: MembershipChange, now: Micros, out: Effect[]): boolean {
   if (!change.caughtUp && haveCaughtUp(node, l, change, now)) {
     change.caughtUp = true;
@@ -65,8 +66,9 @@ function areReady(node: Node, l: Leadership, change: MembershipChange, now: Micr
   return change.caughtUp && isQuorum(node, change, answering(node, l, now), 'both');
 }
 
-// M5: within α of the commit index. Under load that runs away from them: then a newcomer learns, in rounds, what was chosen when the round began, and
-// after a round of less than T the rest is soon learned. Whoever has not answered, or has applied nothing, has not begun.
+// M5: a learner has caught up when it is within α of the commit index. Under load that target keeps moving, so catch-up proceeds in rounds,
+// each aiming at the commit index at its start. A round shorter than T also counts as caught up. A learner that has not replied or has
+// applied nothing has not started.
 function haveCaughtUp(node: Node, l: Leadership, change: MembershipChange, now: Micros): boolean {
   const applied = Math.min(Infinity, ...l.learners.map((m) => l.acks.get(m)?.appliedIndex ?? -1));
   if (applied >= Math.max(Math.min(1, node.commitIndex), node.commitIndex - node.settings.alpha)) return true;
@@ -77,7 +79,7 @@ function haveCaughtUp(node: Node, l: Leadership, change: MembershipChange, now: 
   return quick;
 }
 
-/** M1: the entry is applied: from slot + after on, these members govern. Those that no longer matter are let go. */
+/** M1: applies a configuration entry, which takes effect at `slot + entry.after`, and drops obsolete configurations. */
 export function applyConfiguration(node: Node, slot: Slot, entry: Extract<Entry, { type: 'configuration' }>, out: Effect[]): void {
   const from = slot + entry.after;
   const was = isMember(node);
@@ -88,7 +90,7 @@ export function applyConfiguration(node: Node, slot: Slot, entry: Extract<Entry,
   if (gone.length > 0) node.retired = [...node.retired, ...gone];
   out.push({ kind: 'configuration', slot, from, members: entry.members });
   if (!entry.members.includes(node.id) && gone.includes(node.id)) say('removed', entry.members, out);
-  if (!was && isMember(node)) resetElectionTimer(node, out); // M5: a learner no more, it may start an election
+  if (!was && isMember(node)) resetElectionTimer(node, out); // M5: a former learner may start elections.
   const l = node.leadership;
   if (l === null) return;
   l.unapplied.delete(slot);
@@ -97,7 +99,7 @@ export function applyConfiguration(node: Node, slot: Slot, entry: Extract<Entry,
   askForPromises(node, l, out);
 }
 
-// M4: Prepares with the same ballot, to the members of every configuration in force that have not promised it.
+// M4: sends Prepare with the current ballot to the members of the newest configuration that have not promised it.
 function askForPromises(node: Node, l: Leadership, out: Effect[]): void {
   const c = newestConfiguration(node);
   if (isQuorum(node, c, l.promised, 'phase1')) {
@@ -108,7 +110,7 @@ function askForPromises(node: Node, l: Leadership, out: Effect[]): void {
   for (const to of c.members) if (to !== node.id && (l.promised & bitOf(to)) === 0) out.push({ kind: 'send', to, message });
 }
 
-/** M4: what a member of a new configuration reports counts for the slots that this leader has not proposed in. */
+/** M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
 export function onLatePromise(node: Node, l: Leadership, from: Address, m: PromiseMessage, out: Effect[]): void {
   if ((l.promised & bitOf(from)) !== 0) {
     out.push({ kind: 'ignore', what: 'Promise', why: 'repeated' });
@@ -132,13 +134,13 @@ export function onLatePromise(node: Node, l: Leadership, from: Address, m: Promi
   if (c.from === c.slot + 1) say('resumed', c.members, out);
 }
 
-/** L6, M4: asks again. */
+/** L6, M4: resends Prepare until a quorum of the newest configuration has promised. */
 export function missingPromises(node: Node, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) askForPromises(node, l, out);
 }
 
-/** M6: a leader that is no member any more leads until the new configuration governs and a quorum of its members has applied it. */
+/** M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
 export function handOver(node: Node, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   const c = governing(node, node.commitIndex + 1);
@@ -151,19 +153,20 @@ export function handOver(node: Node, now: Micros, out: Effect[]): void {
 }
 
 /**
- * A4: who the members are, as another node knows it. Whoever says so of an older configuration is told of the newer one: a member that does not know that it is
- * would refuse the candidate that needs its promise. A removed node that is told by a member of what it knew itself may be silent from then on (M6).
+ * A4: handles another node's view of the membership. A sender with an older configuration is sent the newer one, because a member unaware
+ * of its membership would reject a candidate that needs its promise. A removed node may stop notifying once a member confirms the
+ * configuration (M6).
  */
 export function onMembers(node: Node, from: Address, m: Members, out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
   const knows = m.slot === slot && members.includes(node.id) && !members.includes(from);
   if (m.slot < slot || knows) out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });
   if (m.slot < slot || m.slot <= node.removedBy) return;
-  // Also where it is removed: as long as the former configuration governs, its promise is needed, and it must know whom it may give it to.
+  // Catch up even if removed: while the old configuration is active, this node's promise is needed, so it must know the valid candidates.
   if (m.slot > node.commitIndex) askForEntries(node, from, m.slot, out);
   if (m.members.includes(node.id)) return;
-  if (m.slot === slot && !members.includes(from)) return; // it may be as removed as this node
-  if (isWitness(node.settings, from)) return; // M6: a member that can lead must know
+  if (m.slot === slot && !members.includes(from)) return; // The sender may have been removed too.
+  if (isWitness(node.settings, from)) return; // M6: a member that can lead must know of the change.
   node.removedBy = m.slot;
   say('removed', m.members, out);
   if (node.role !== 'follower') becomeFollower(node, out);

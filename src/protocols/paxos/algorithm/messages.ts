@@ -1,10 +1,10 @@
-// Every message of the protocol. Values: made once, shared by sender, network and receiver, never changed.
+// Protocol messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry, Operation, OperationResult } from '../../common/entry.ts';
 
-/** A vote as a promise reports it. */
+/** A vote included in a Promise. */
 export interface ReportedVote {
   readonly slot: Slot;
   readonly ballot: Ballot;
@@ -14,18 +14,18 @@ export interface ReportedVote {
 export interface Prepare {
   readonly type: 'Prepare';
   readonly ballot: Ballot;
-  /** The first slot that the candidate does not know chosen. */
+  /** The first slot that the candidate does not know to be chosen. */
   readonly firstSlot: Slot;
-  /** H2: the leader of this ballot has stepped down for the candidate, so its lease is over. */
+  /** H2: the ballot of a leader that stepped down in favor of this candidate, ending its lease. */
   readonly resigned?: Ballot;
 }
-/** H2: I have stopped leading this ballot. Start an election now. */
+/** H2: tells the successor that the leader of `ballot` has stepped down and that it should start an election immediately. */
 export interface TakeOver {
   readonly type: 'TakeOver';
   readonly ballot: Ballot;
   readonly commitIndex: Slot;
 }
-/** E5: would you promise this ballot? Nothing is promised by the answer. */
+/** E5: asks whether the recipient would promise this ballot. The reply is not binding. */
 export interface PreVote {
   readonly type: 'PreVote';
   readonly ballot: Ballot;
@@ -34,20 +34,20 @@ export interface PreVoteReply {
   readonly type: 'PreVoteReply';
   readonly ballot: Ballot;
   readonly granted: boolean;
-  /** What the acceptor has promised: the election must begin above it. */
+  /** The acceptor's promised ballot. The election must start above it. */
   readonly promised: Ballot;
 }
-/** E7, H3: can you hear me? */
+/** E7, H3: a reachability check. */
 export interface Probe {
   readonly type: 'Probe';
 }
 export interface ProbeReply {
   readonly type: 'ProbeReply';
-  /** The sender's own ballot; none outside ballot leader election. */
+  /** The sender's own ballot, or `NO_BALLOT` outside ballot leader election. */
   readonly ballot: Ballot;
-  /** It reached a quorum in its last round, and may lead. */
+  /** Whether the sender reached a quorum in its last round and may lead. */
   readonly connected: boolean;
-  /** E9: it is, or follows, a quorum-connected leader other than the node that asks. */
+  /** E9: whether the sender is, or follows, a quorum-connected leader other than the requester. */
   readonly hasLeader: boolean;
 }
 export interface PromiseMessage {
@@ -73,19 +73,19 @@ export interface Accepted {
 }
 export interface Reject {
   readonly type: 'Reject';
-  /** The ballot refused. */
+  /** The rejected ballot. */
   readonly refused: Ballot;
-  /** What the acceptor has promised. */
+  /** The acceptor's promised ballot. */
   readonly promised: Ballot;
 }
 export interface Heartbeat {
   readonly type: 'Heartbeat';
   readonly ballot: Ballot;
   readonly commitIndex: Slot;
-  /** On the leader's clock. */
+  /** Send time on the leader's clock. */
   readonly sentAt: Micros;
   readonly round: number;
-  /** C4: the index at which the leader waits for checkpoints; 0: it waits for none. */
+  /** C4: index of the pending coordinated checkpoint, or 0 if there is none. */
   readonly checkpointAt: Slot;
 }
 export interface HeartbeatAck {
@@ -94,9 +94,9 @@ export interface HeartbeatAck {
   readonly sentAt: Micros;
   readonly round: number;
   readonly appliedIndex: Slot;
-  /** C4: its newest durable checkpoint. */
+  /** C4: index of the sender's newest durable checkpoint. */
   readonly checkpointIndex: Slot;
-  /** H3: it is the preferred leader, and reaches a quorum. */
+  /** H3: set if the sender is the preferred leader and can reach a quorum. */
   readonly readyToLead?: true;
 }
 export interface CatchUpRequest {
@@ -106,11 +106,11 @@ export interface CatchUpRequest {
 export interface CatchUpReply {
   readonly type: 'CatchUpReply';
   readonly fromSlot: Slot;
-  /** Chosen entries of the slots from `fromSlot` on, without a hole. */
+  /** Consecutive chosen entries starting at `fromSlot`. */
   readonly entries: readonly Entry[];
   readonly commitIndex: Slot;
 }
-/** R5, C6: `checkpoint.bytes` sets how long it travels. */
+/** R5, C6: transfers a checkpoint. `checkpoint.bytes` determines the transmission time. */
 export interface InstallCheckpoint {
   readonly type: 'InstallCheckpoint';
   readonly checkpoint: Checkpoint;
@@ -119,7 +119,7 @@ export interface Installed {
   readonly type: 'Installed';
   readonly index: Slot;
 }
-/** C4: the leader names an index; every node takes a checkpoint when it has applied it. */
+/** C4: tells every node to take a checkpoint once it has applied `index`. */
 export interface CheckpointAt {
   readonly type: 'CheckpointAt';
   readonly ballot: Ballot;
@@ -129,24 +129,24 @@ export interface CheckpointDone {
   readonly type: 'CheckpointDone';
   readonly index: Slot;
 }
-/** C4: the log up to `index` may be cut. */
+/** C4: allows the recipient to truncate its log through `index`. */
 export interface Truncate {
   readonly type: 'Truncate';
   readonly ballot: Ballot;
   readonly index: Slot;
 }
-/** To the node itself, at the sync of its checkpoint. */
+/** Sent by a node to itself when its checkpoint is synced. */
 export interface CheckpointSaved {
   readonly type: 'CheckpointSaved';
   readonly checkpoint: Checkpoint;
 }
-/** A4: who the members are, to a node that they have removed; or from one that was, to members who may not know. */
+/** A4: announces the membership to a removed node, or from a removed node to members that may not know of the change. */
 export interface Members {
   readonly type: 'Members';
   readonly slot: Slot;
   readonly members: readonly NodeId[];
 }
-/** Q4: on the follower's clock. */
+/** Q4: requests a follower lease. `sentAt` is on the follower's clock. */
 export interface LeaseRequest {
   readonly type: 'LeaseRequest';
   readonly ballot: Ballot;
@@ -155,14 +155,14 @@ export interface LeaseRequest {
 export interface LeaseGrant {
   readonly type: 'LeaseGrant';
   readonly ballot: Ballot;
-  /** When the follower asked, on its own clock: from then on the lease lasts. */
+  /** The request's send time on the follower's clock. The lease is measured from this time. */
   readonly sentAt: Micros;
-  /** 0: the leader grants none now. */
+  /** Lease duration, or 0 if the request is denied. */
   readonly lastsMicros: Micros;
-  /** What is chosen in slots above this needs the holder's vote, as long as the lease lasts. */
+  /** During the lease, slots above this index cannot be chosen without the holder's vote. */
   readonly upTo: Slot;
 }
-/** Q1–Q5: how a read is answered. A write goes through the log. */
+/** Q1–Q5: how a read is served. Writes always go through the log. */
 export type ReadMode = 'log' | 'quorum' | 'leader-lease' | 'follower-lease' | 'stale';
 export interface Request {
   readonly type: 'Request';
@@ -178,14 +178,14 @@ export interface Reply {
   readonly result: OperationResult;
   readonly appliedIndex: Slot;
   readonly mode: ReadMode;
-  /** Q5: how far behind the commit index that it had heard of the answering node was. */
+  /** Q5: how many slots the replying node lagged behind the highest commit index that it knew of. */
   readonly behind: number;
 }
 export interface Redirect {
   readonly type: 'Redirect';
   readonly session: SessionId;
   readonly sequence: number;
-  /** The leader as this node believes, or 0 where it knows none. */
+  /** The leader known to the sender, or 0 if unknown. */
   readonly leader: NodeId;
 }
 
@@ -219,7 +219,7 @@ export type Message =
 
 export type MessageType = Message['type'];
 
-/** A message with its receiver; the sender is whoever returned it. */
+/** A message and its recipient. The sender is the node that produced it. */
 export interface Outgoing {
   readonly to: Address;
   readonly message: Message;

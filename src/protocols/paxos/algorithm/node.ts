@@ -1,4 +1,4 @@
-// The state of one node: everything that the protocol remembers between two inputs, and how it is copied. `step.ts` is what changes it.
+// The state that a Paxos node keeps between inputs. `step.ts` updates it.
 import type { Address, ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
@@ -12,74 +12,82 @@ import type { Settings } from './settings.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** Mutable, with one owner; copy with `cloneNode`. */
+/** Mutable; do not share. Copy with `cloneNode`. */
 export interface Node {
   readonly id: NodeId;
   settings: Settings;
-  /** D7, D8: why its disk cannot be trusted; then it takes no part. */
+  /** D7, D8: the reason why the disk cannot be trusted, or null. A damaged node does not participate. */
   readonly damage: string | null;
-  /** Rows that recovery read; for the note at the start. */
+  /** Number of records read during recovery, reported in the `recover` note. */
   readonly replayed: number;
-  /** On disk, or on its way there. */
+  /** The highest promised ballot. It may not be synced yet. */
   promised: Ballot;
   readonly log: SlotLog;
   role: Role;
-  /** The ballot that it leads, or is a candidate in. */
+  /** The ballot in which this node leads or campaigns. */
   ballot: Ballot;
-  /** Whom it believes to lead, 0 = nobody, and in which ballot. */
+  /** The last known leader (0 if none) and its ballot. */
   leader: NodeId;
   leaderBallot: Ballot;
-  /** E3: it has promised to a candidate of whom it has heard nothing since, and whom it gives a time-out to take over. */
+  /** E3: true while the node waits one timeout for a candidate that it promised to become leader. */
   expecting: boolean;
-  /** E5: when it last heard a leader or promised a ballot, on its own clock; null: never since it came up. */
+  /** E5: local time when the node last heard from a leader or promised a ballot; null if not since startup. */
   heardAt: Micros | null;
-  /** E5: it asks whether it may start an election. `granted`: who has said yes, by bits; `asks`: how often it has asked. */
+  /** E5: the pre-vote in progress. `granted` is a bitmask of the nodes that agreed, and `asks` counts the attempts. */
   preVote: { readonly why: WhyCandidate; granted: number; readonly asks: number } | null;
-  /** E7: null in the other election modes. */
+  /** E7: ballot leader election state; null in other election modes. */
   ble: BallotElection | null;
-  /** H3: who has answered the preferred leader's probes since the last heartbeat, by bits. */
+  /** H3: bitmask of the nodes that answered the preferred leader's probes since the last heartbeat. */
   reached: number;
-  /** The highest round in any ballot that it has met (E1). */
+  /** The highest round seen in any ballot (E1). */
   roundSeen: number;
   commitIndex: Slot;
   appliedIndex: Slot;
   readonly machine: Machine;
-  /** Candidacies in a row that came to nothing (E2). */
+  /** Number of consecutive failed candidacies (E2). */
   attempts: number;
   candidacy: Candidacy | null;
   leadership: Leadership | null;
   /** Requests not proposed yet, in order of arrival. */
   queue: WaitingRequest[];
-  /** R4: whom to answer when a request is applied here. */
+  /** R4: the client to reply to when each session's request is applied. */
   readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
-  /** R2: the highest slot that it was told is chosen, and by whom. `wait`: how long the entries asked for may take; 0: it has not asked yet. */
+  /**
+   * R2: catch-up state: the highest slot reported as chosen, and the peer that reported it. `wait` is the retry delay, or 0 before the
+   * first request.
+   */
   behind: { readonly upTo: Slot; readonly peer: NodeId; readonly wait: Micros } | null;
-  /** M1: the configurations that it has applied and that still matter, by the slot from which they govern; the last may be yet to govern. */
+  /** M1: applied configurations that are still relevant, ordered by first slot. The last may not be in effect yet. */
   configurations: readonly Configuration[];
-  /** A4: nodes that were members once. */
+  /** A4: former members. */
   retired: readonly NodeId[];
-  /** A4: the slot of a configuration that removed it, which it was told of; 0: none. */
+  /** A4: slot of the configuration that removed this node, as reported by a peer; 0 if none. */
   removedBy: Slot;
-  /** The newest durable checkpoint; the one being serialised or written; whom an installed one came from. */
+  /**
+   * `checkpoint` is the newest durable checkpoint, `taking` is being serialized or written, and `installing` records the sender of a
+   * received checkpoint.
+   */
   checkpoint: Checkpoint | null;
   taking: Checkpoint | null;
   installing: { readonly from: Address; readonly index: Slot } | null;
-  /** C4: the index that the leader named. C5: an idle-time checkpoint waits. */
+  /**
+   * `checkpointAt` is the index announced by the leader (C4). `checkpointPutOff` is true while an idle-time checkpoint is deferred (C5).
+   */
   checkpointAt: Slot;
   checkpointPutOff: boolean;
-  /** W2: at a witness, the newest checkpoint that each replica has told it of. A value. */
+  /** W2: on a witness, the newest checkpoint index reported by each replica. Immutable. */
   replicaCheckpoints: Readonly<Record<NodeId, Slot>>;
-  /** R5: checkpoints sent, and when. */
+  /** R5: the last checkpoint sent to each peer, and its send time. */
   readonly offers: Map<Address, { readonly index: Slot; readonly at: Micros }>;
-  /** Q3: as an acceptor it has granted this leader a lease that lasts until then, on its own clock. */
+  /** Q3: the lease that this acceptor granted to a leader, with its expiry on the local clock. */
   bound: { readonly to: NodeId; readonly until: Micros };
-  /** Q3: it has restarted, and what it had granted is forgotten: until then it promises nobody anything. */
+  /** Q3: the node makes no promises until this time, because it forgot its lease grants in a restart. */
   barredUntil: Micros;
-  /** Q4: until when the lease that it granted each follower counts as held, on its own clock. It may lose its lead and lead again meanwhile. */
+  /** Q4: local expiry time of each follower lease that this node granted. Kept if the node steps down and leads again. */
   readonly holders: Map<NodeId, Micros>;
-  /** Q4: a follower's lease: it may answer reads until then, once it has applied every slot up to `upTo`. */
+  /** Q4: this follower may serve reads until `until`, once it has applied every slot through `upTo`. */
   followerLease: { readonly until: Micros; readonly upTo: Slot; readonly ballot: Ballot };
-  /** Q4, Q5: reads that wait here to be applied up to a slot. */
+  /** Q4, Q5: reads waiting for this node to apply a slot. */
   reads: FollowerRead[];
 }
 
@@ -92,16 +100,16 @@ export interface FollowerRead {
   readonly index: Slot;
 }
 
-/** Q2: a read at the leader. */
+/** Q2: a pending read at the leader. */
 export interface LeaderRead {
   readonly client: ClientId;
   readonly session: SessionId;
   readonly sequence: number;
   readonly operation: Operation;
   readonly mode: ReadMode;
-  /** The commit index when it came. */
+  /** The commit index when the read arrived. */
   readonly index: Slot;
-  /** It is confirmed by acknowledgements of this round of heartbeats, or a later one. */
+  /** Acknowledgments of this heartbeat round or a later round confirm the read. */
   readonly round: number;
   confirmed: boolean;
 }
@@ -113,16 +121,16 @@ export interface WaitingRequest {
   readonly operation: Operation;
 }
 
-/** E7–E9. */
+/** State of ballot leader election (E7–E9). */
 export interface BallotElection {
-  /** Its own ballot, and the highest one that it has elected. */
+  /** `ballot` is this node's own ballot; `elected` is the highest ballot that it has elected. */
   ballot: Ballot;
   elected: Ballot;
-  /** Who was quorum-connected in the last round, itself included; by bits. */
+  /** Bitmask of the nodes that were quorum-connected in the last round, including this node. */
   connected: number;
-  /** Rounds in a row in which neither it nor a neighbour had a leader. */
+  /** Consecutive rounds in which neither this node nor a neighbor had a leader. */
   leaderless: number;
-  /** Of the round under way. */
+  /** Probe replies received in the current round. */
   readonly replies: Map<NodeId, ProbeReply>;
 }
 
@@ -130,17 +138,17 @@ export interface Candidacy {
   readonly ballot: Ballot;
   readonly firstSlot: Slot;
   readonly promises: Map<NodeId, PromiseMessage>;
-  /** H2: the ballot whose leader told it to take over. */
+  /** H2: the ballot of the leader that asked this node to take over. */
   readonly resigned?: Ballot;
 }
 
 export interface Proposal {
   readonly entry: Entry;
-  /** Who has voted: bit n for node n. */
+  /** Bitmask of voters: bit n for node n. */
   votes: number;
-  /** Q4: a quorum has voted for it, but the lease of a follower holds it back. */
+  /** Q4: true if a quorum has voted but a follower's lease still blocks the commit. */
   chosen: boolean;
-  /** Resend intervals that it has been open. */
+  /** Number of resend intervals for which the proposal has been open. */
   ticks: number;
 }
 
@@ -154,69 +162,69 @@ export interface Reported {
 export interface MembershipChange {
   readonly members: readonly NodeId[];
   readonly policy: MembershipPolicy;
-  /** M5: the commit index when the newcomers' present round began, and when that was. */
+  /** M5: the target commit index and the start time of the current catch-up round. */
   goal: Slot;
   since: Micros;
   caughtUp: boolean;
-  /** M2: no command is admitted. */
+  /** M2: true while new commands are held back. */
   draining: boolean;
 }
 
-/** H1: a leadership transfer under way. A value. */
+/** H1: a leadership transfer in progress. Immutable. */
 export interface Transfer {
   readonly to: NodeId;
-  /** The successor must acknowledge this round of heartbeats, and must have applied slot `goal`. */
+  /** The successor must acknowledge this heartbeat round and must have applied slot `goal`. */
   readonly round: number;
   readonly goal: Slot;
-  /** When the last follower lease ends (Q4); without any, when the transfer began. */
+  /** Expiry of the last follower lease (Q4), or the start of the transfer if there are no leases. */
   readonly leasesEnd: Micros;
-  /** No new command is proposed. */
+  /** True while new commands are held back. */
   readonly draining: boolean;
 }
 
 export interface Leadership {
   readonly ballot: Ballot;
-  /** Where it proposes next; above what it must learn. */
+  /** The next slot to propose. Always above the slots that the leader must learn. */
   nextSlot: Slot;
-  /** Slots proposed in and not known chosen. */
+  /** Proposals not yet known to be chosen. */
   readonly proposals: Map<Slot, Proposal>;
-  /** L2: chosen up to here by what the quorum reported; learned from `learnFrom`, or re-proposed after a time-out. */
+  /** L2: the quorum reported all slots through this index as chosen. They are learned from `learnFrom`, or re-proposed after a timeout. */
   chosenUpTo: Slot;
   learnFrom: NodeId;
-  /** L2: covered by somebody's checkpoint up to here: learned, never proposed. */
+  /** L2: the highest checkpoint index reported. Slots through this index are learned, never proposed. */
   checkpointed: Slot;
-  /** L2: learning took longer than a time-out: it re-proposes. */
+  /** L2: true once learning has timed out and the leader re-proposes chosen slots. */
   reproposes: boolean;
   learnTries: number;
-  /** L3: the highest slot that must be proposed again or filled. */
+  /** L3: the highest slot that must be re-proposed or filled with a no-op. */
   recoverTo: Slot;
   readonly reported: Map<Slot, Reported>;
-  /** L1, M4: who has promised this ballot, by bits. */
+  /** L1, M4: bitmask of the nodes that promised this ballot. */
   promised: number;
-  /** Requests proposed in this ballot and not applied: session → sequence. */
+  /** Maps sessions to the sequence numbers proposed in this ballot and not yet applied. */
   readonly inFlight: Map<SessionId, number>;
   round: number;
-  /** E4: has proposed its one command. */
+  /** E4: true once the leader has proposed its single command. */
   served: boolean;
-  /** B1: the batch need not wait any longer. */
+  /** B1: true once the batch timer has expired. */
   batchDue: boolean;
   batchWaits: boolean;
-  /** C4: the index named, and who has a checkpoint there. */
+  /** C4: the announced checkpoint index, and a bitmask of the nodes that have completed it. */
   checkpointRound: { readonly index: Slot; done: number } | null;
-  /** M1, M5: the change asked for and not proposed yet. */
+  /** M1, M5: the membership change that was requested but not yet proposed. */
   change: MembershipChange | null;
   transfer: Transfer | null;
-  /** F4: the quorum that voted fastest, by bits; 0: not known. */
+  /** F4: bitmask of the quorum that voted fastest, or 0 if unknown. */
   fastest: number;
-  /** M6: it has applied a configuration, and its members may not know of it. */
+  /** M6: true if the leader has applied a configuration that its members may not know yet. */
   announces: boolean;
-  /** M5: nodes that are joining: they hear heartbeats. */
+  /** M5: joining nodes, which also receive heartbeats. */
   learners: readonly NodeId[];
-  /** M1, M2: configurations proposed or reported and not applied: slot → first slot governed. */
+  /** M1, M2: configurations proposed or reported but not applied. Maps each entry's slot to the slot where it takes effect. */
   readonly unapplied: Map<Slot, Slot>;
-  /** E6: when each node last answered it, on its own clock. */
+  /** E6: local time of the last reply from each node. */
   readonly heard: Map<NodeId, Micros>;
-  /** What each node last acknowledged: round, the heartbeat's time on the leader's clock (Q3), its applied index (M5). */
+  /** Each node's last acknowledged heartbeat: its round, its send time on the leader's clock (Q3), and the node's applied index (M5). */
   readonly acks: Map<NodeId, { readonly round: number; readonly sentAt: Micros; readonly appliedIndex: Slot }>;
   reads: LeaderRead[];
 }

@@ -1,5 +1,5 @@
-// What has become possible: one call at the end of every step. Whatever the input changed, the node now does all that its state allows, in this
-// order: leads, applies, answers reads, takes a checkpoint, proposes, changes members. So no handler needs to know what its change makes possible.
+// Runs at the end of every step and makes all possible progress, in this order: become leader, apply entries, serve reads, take a
+// checkpoint, propose and change membership. Handlers therefore need not know which actions their changes enable.
 import { assert } from '../../../base/assert.ts';
 import type { Micros, Slot } from '../../../base/units.ts';
 import { isElected } from './candidate.ts';
@@ -25,22 +25,22 @@ export function doWhatIsPossible(node: Node, now: Micros, out: Effect[]): void {
   } while (isElected(node));
 }
 
-// First what Phase 1 found (L2, L3), then a transfer (H1) or a change of members (M), then commands (L4).
+// Priority order: Phase 1 recovery (L2, L3), then a transfer (H1) or membership change (M), then commands (L4).
 function lead(node: Node, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
   proposeRecovered(node, l, out);
   if (node.leadership === l && l.transfer !== null) progressTransfer(node, l, l.transfer, now, out);
   if (node.leadership !== l) return;
-  // A leader that the others have removed gets no votes for what it found: a member must do that (M6).
+  // A removed leader gets no votes for recovered slots, so a member must recover them (M6).
   if (l.nextSlot <= l.recoverTo) return handOver(node, now, out);
-  progressChange(node, l, now, out); // before commands, which would take every free slot
+  progressChange(node, l, now, out); // Runs before commands, which would take every free slot.
   proposeQueued(node, l, out);
   handOver(node, now, out);
   abdicateIfServed(node, now, out);
 }
 
-/** R3: applies the chosen prefix in slot order, never past a slot that it does not know to be chosen. Returns whether there was anything. */
+/** R3: applies the chosen prefix in slot order, never past a gap. Returns whether any slot was applied. */
 function applyChosen(node: Node, out: Effect[]): boolean {
   const before = node.appliedIndex;
   while (node.appliedIndex < node.commitIndex) {
@@ -55,7 +55,7 @@ function applyChosen(node: Node, out: Effect[]): boolean {
 }
 
 function applyEntry(node: Node, slot: Slot, entry: Entry, out: Effect[]): void {
-  // W1: a witness has no state machine. It only follows who the members are.
+  // W1: a witness has no state machine and tracks only the membership.
   if (isWitness(node.settings, node.id)) {
     if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
     return;

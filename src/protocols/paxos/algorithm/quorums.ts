@@ -1,25 +1,25 @@
-// Who counts: how large the quorums of the two phases are (F1), and which nodes are witnesses (W1).
+// Quorum sizes for the two phases (F1), and witness assignment (W1).
 import type { NodeId } from '../../../base/units.ts';
 
-/** What a quorum is needed for. `both`: to be elected and then to get entries chosen. */
+/** The purpose of a quorum. `both` must be large enough to elect a leader and to choose entries. */
 export type Phase = 'phase1' | 'phase2' | 'both';
 
 export interface QuorumSettings {
-  /** How many members the cluster began with. */
+  /** The initial cluster size. */
   readonly nodes: number;
-  /** F1: promises that elect a leader, and votes that choose an entry; 0: a majority. */
+  /** F1: the Phase 1 and Phase 2 quorum sizes; 0 means a majority. */
   readonly quorum1: number;
   readonly quorum2: number;
-  /** W1: so many of the first members, counted from the last. */
+  /** W1: number of witnesses. They are the highest-numbered initial members. */
   readonly witnesses: number;
 }
 
-/** F1, F3: the sizes that were set hold for as many members as the cluster began with. Any other number uses majorities. */
+/** F1, F3: configured sizes apply only while the cluster has its initial size. Any other size uses majorities. */
 export function quorumSize(s: QuorumSettings, members: number, phase: Phase): number {
   if (phase === 'both') return Math.max(quorumSize(s, members, 'phase1'), quorumSize(s, members, 'phase2'));
   const size = phase === 'phase1' ? s.quorum1 : s.quorum2;
   return size === 0 || members !== s.nodes ? (members >> 1) + 1 : Math.min(size, members);
 }
 
-/** W1: n1 is never one, so that some node can lead. */
+/** W1: n1 is never a witness, so that at least one node can lead. */
 export const isWitness = (s: QuorumSettings, id: NodeId): boolean => id > s.nodes - s.witnesses && id <= s.nodes && id > 1;

@@ -1,4 +1,3 @@
-// Reads that go around the log (Q1–Q5), and the leases that some of them stand on.
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import type { Message, ReadMode } from './messages.ts';
@@ -19,7 +18,7 @@ const ack = (node: Node, now: number, from: number, round: number, sentAt: numbe
 const vote = (node: Node, from: number, slot: number, now = 0): Effect[] =>
   at(node, now, from, { type: 'Accepted', ballot: node.ballot, slot });
 
-/** A leader that has applied x = a. */
+/** Returns a leader that has applied x = a. */
 function leaderWithX(change: Parameters<typeof leader>[0] = {}): Node {
   const n1 = leader(change);
   say(n1, 101, request('a'));
@@ -33,17 +32,17 @@ describe('a read', () => {
     expect(notes(say(leaderWithX(), 105, read('log')), 'propose')).toHaveLength(1);
   });
 
-  it('[Q2] waits for acknowledgements of a heartbeat sent after it came', () => {
+  it('[Q2] waits for acknowledgments of a heartbeat sent after it arrived', () => {
     const n1 = leaderWithX();
     const out = say(n1, 105, read('quorum'));
     const { round } = sends(out, 'Heartbeat')[0]!.message;
     expect(sends(out, 'Reply')).toEqual([]);
-    expect(sends(ack(n1, 0, 2, round - 1, 0), 'Reply')).toEqual([]); // sent before the read came
+    expect(sends(ack(n1, 0, 2, round - 1, 0), 'Reply')).toEqual([]); // This heartbeat predates the read.
     const answer = sends(ack(n1, 0, 2, round, 0), 'Reply')[0]!.message;
     expect(answer).toMatchObject({ result: { version: 1, value: 'a' }, appliedIndex: 1, mode: 'quorum' });
   });
 
-  it('[Q2] shares a round of heartbeats with all that wait for one', () => {
+  it('[Q2] shares a heartbeat round with other pending reads', () => {
     const n1 = leaderWithX();
     const { round } = sends(say(n1, 105, read('quorum')), 'Heartbeat')[0]!.message;
     expect(sends(say(n1, 106, read('quorum', 106_000)), 'Heartbeat')).toEqual([]);
@@ -54,7 +53,7 @@ describe('a read', () => {
     expect(sends(ack(n1, 0, 3, round + 1, 0), 'Reply').map((r) => r.message.session)).toEqual([106_000, 107_000]);
   });
 
-  it('[Q2] waits until what Phase 1 found is chosen', () => {
+  it('[Q2] waits until the entries recovered in Phase 1 are chosen', () => {
     const n1 = leader({}, [{ slot: 1, ballot: ballot(1, 2), entry: put('x', 'old', 103_000) }]);
     const { round } = sends(say(n1, 105, read('quorum')), 'Heartbeat')[0]!.message;
     expect(sends(ack(n1, 0, 2, round, 0), 'Reply')).toEqual([]);
@@ -62,11 +61,11 @@ describe('a read', () => {
     expect(sends(vote(n1, 2, 1), 'Reply').map((r) => r.message.result)).toContainEqual({ version: 1, value: 'old' });
   });
 
-  it('[Q2] with read-without-quorum asks nobody', () => {
+  it('[Q2] with read-without-quorum is served without confirmation', () => {
     expect(sends(say(leaderWithX(broken('read-without-quorum')), 105, read('quorum')), 'Reply')).toHaveLength(1);
   });
 
-  it('[Q5] stale is answered anywhere, with how far behind it is', () => {
+  it('[Q5] in stale mode is served by any node and reports its lag', () => {
     const n2 = up(2);
     say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 1, entry: put('x', 'a'), commitIndex: 0 });
     const answer = sends(say(n2, 105, read('stale')), 'Reply')[0]!.message;
@@ -77,7 +76,7 @@ describe('a read', () => {
 describe('a leader’s lease', () => {
   const leased = { leaseMicros: 100_000, driftBoundPpm: 100_000 };
 
-  it('[Q3] lasts from when a quorum was asked, shortened by ε', () => {
+  it('[Q3] starts at the send time of a heartbeat that a quorum acknowledged, and is shortened by ε', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 10_000, 2, 1, 5_000);
     expect(sends(at(n1, 94_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1); // 5,000 + 0.9 × 100,000
@@ -87,7 +86,7 @@ describe('a leader’s lease', () => {
     expect(sends(at(careless, 104_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1);
   });
 
-  it('[Q3] whoever acknowledged refuses every other candidate, and starts no election, for longer by ε', () => {
+  it('[Q3] stops a grantor from promising other candidates or campaigning, for a period lengthened by ε', () => {
     const n2 = up(2, leased);
     at(n2, 1_000, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
     const prepare = { type: 'Prepare', ballot: ballot(2, 3), firstSlot: 1 } as const;
@@ -96,7 +95,7 @@ describe('a leader’s lease', () => {
     expect(notes(at(n2, 111_000, 3, prepare), 'promise')).toHaveLength(1);
   });
 
-  it('[Q3] after a restart it waits one whole lease, though its disk holds no promise: it may have acknowledged a heartbeat', () => {
+  it('[Q3] blocks promises for a full period after a restart, even with no promise on disk', () => {
     const n2 = up(2, leased);
     step(n2, { kind: 'start', isNew: false }, 0);
     const prepare = { type: 'Prepare', ballot: ballot(2, 3), firstSlot: 1 } as const;
@@ -108,19 +107,19 @@ describe('a leader’s lease', () => {
 describe('a follower’s lease', () => {
   const leased = { leaseMicros: 100_000, followerLeaseMicros: 20_000 };
 
-  it('[Q4] is granted while the leader’s own outlasts it, and holds slots back', () => {
+  it('[Q4] is granted only if the leader’s lease outlasts it, and blocks slots until the holder votes', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 0, 2, 1, 0);
     const ask = { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 } as const;
-    expect(sends(at(n1, 80_001, 3, ask), 'LeaseGrant')[0]!.message).toMatchObject({ lastsMicros: 0 }); // its own ends before
+    expect(sends(at(n1, 80_001, 3, ask), 'LeaseGrant')[0]!.message).toMatchObject({ lastsMicros: 0 }); // The leader's lease would expire first.
     expect(sends(at(n1, 10_000, 3, ask), 'LeaseGrant')[0]!.message).toMatchObject({ sentAt: 7, lastsMicros: 20_000, upTo: 1 });
     at(n1, 10_000, 101, { ...request('b', 101_000, 2) });
     vote(n1, 1, 2, 11_000);
-    expect(notes(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // a quorum, but not the holder
+    expect(notes(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the holder has not.
     expect(notes(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
   });
 
-  it('[Q4] runs out: then the leader goes on without the holder', () => {
+  it('[Q4] stops blocking the leader when it expires', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 0, 2, 1, 0);
     at(n1, 10_000, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 });
@@ -130,7 +129,7 @@ describe('a follower’s lease', () => {
     expect(notes(step(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
   });
 
-  it('[Q4] lets the follower answer when it has applied what it had voted for', () => {
+  it('[Q4] lets the follower serve a read once it has applied the slots that it voted for', () => {
     const n3 = up(3, leased);
     const accept = (slot: number, commitIndex: number) =>
       ({ type: 'Accept', ballot: ballot(1, 1), slot, entry: put('x', String(slot), 101_000, slot), commitIndex }) as const;
@@ -139,9 +138,9 @@ describe('a follower’s lease', () => {
     const asked = at(n3, 5_000, 105, read('follower-lease'));
     expect(sends(asked, 'LeaseRequest')[0]).toMatchObject({ to: 1, message: { sentAt: 5_000 } });
     const granted = at(n3, 9_000, 1, { type: 'LeaseGrant', ballot: ballot(1, 1), sentAt: 5_000, lastsMicros: 20_000, upTo: 1 });
-    expect(sends(granted, 'Reply')).toEqual([]); // it has voted for slot 2 and not applied it
+    expect(sends(granted, 'Reply')).toEqual([]); // n3 has voted for slot 2 but not applied it.
     const out = at(n3, 10_000, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 2, sentAt: 0, round: 2, checkpointAt: 0 });
     expect(sends(out, 'Reply')[0]!.message).toMatchObject({ result: { value: '2' }, mode: 'follower-lease' });
-    expect(sends(at(n3, 25_000, 106, read('follower-lease', 106_000)), 'LeaseRequest')).toHaveLength(1); // 5,000 + 20,000: over
+    expect(sends(at(n3, 25_000, 106, read('follower-lease', 106_000)), 'LeaseRequest')).toHaveLength(1); // The lease expired at 5,000 + 20,000.
   });
 });

@@ -1,4 +1,4 @@
-// Reads that do not go through the log (Q2–Q5): confirmed by a quorum, under a lease, or stale. Nothing here changes what is chosen.
+// Reads that bypass the log (Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from './ballot.ts';
@@ -11,10 +11,10 @@ import type { LeaseGrant, LeaseRequest, ReadMode, Request } from './messages.ts'
 import type { FollowerRead, LeaderRead, Leadership, Node } from './node.ts';
 import { redirect } from './replies.ts';
 
-/** Reads that a node keeps waiting; more are redirected. */
+/** Maximum pending reads per node. Further reads are redirected. */
 const MAX_READS = 1000;
 
-/** A read in a mode other than through the log. */
+/** Handles a read that bypasses the log. */
 export function onRead(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
   const { session, sequence, operation, mode } = m;
   switch (mode) {
@@ -33,7 +33,7 @@ export function onRead(node: Node, client: Address, m: Request, now: Micros, out
   }
 }
 
-// Q2: the commit index now, confirmed by acknowledgements of a heartbeat sent from now on. Q3: a lease confirms at once.
+// Q2: records the current commit index, to be confirmed by a later heartbeat round. Q3: a lease confirms it immediately.
 function onLeaderRead(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.reads.length >= MAX_READS) return redirect(node, client, m, out);
@@ -47,7 +47,8 @@ function onLeaderRead(node: Node, client: Address, m: Request, now: Micros, out:
   out.push({ kind: 'read', session, sequence, mode, index: read.index, behind: 0, ...said });
 }
 
-// Q2: a quorum of every configuration in force, the leader counted, acknowledged a heartbeat sent after the read came.
+// Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the read
+// arrived.
 function confirmReads(node: Node, l: Leadership, out: Effect[]): void {
   for (const read of l.reads) {
     if (read.confirmed) continue;
@@ -60,13 +61,13 @@ function confirmReads(node: Node, l: Leadership, out: Effect[]): void {
   }
 }
 
-// Q2: one round of heartbeats for all reads that wait; those that come while it is under way wait for the next.
+// Q2: all pending reads share one heartbeat round. Reads that arrive during a round wait for the next.
 function askForReads(node: Node, l: Leadership, now: Micros, out: Effect[]): void {
   const waiting = l.reads.filter((r) => !r.confirmed);
   if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, now, out);
 }
 
-/** Answers the reads whose time has come: confirmed, and their index applied; at a follower, every slot that it had voted for. */
+/** Serves confirmed reads whose index has been applied. On a follower, that index covers every slot that it had voted for. */
 export function answerReads(node: Node, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && l.reads.length > 0) {
@@ -84,7 +85,7 @@ export function answerReads(node: Node, now: Micros, out: Effect[]): void {
   node.reads = node.reads.filter((r) => !ready(r));
 }
 
-// Q4: under a lease it waits for what it has voted for; without one it asks for it first.
+// Q4: a follower requests a lease if it has none, then waits until it has applied the slots that it voted for.
 function onFollowerRead(node: Node, read: FollowerRead, now: Micros, out: Effect[]): void {
   if (node.leader === 0 || node.settings.followerLeaseMicros === 0 || node.reads.length >= MAX_READS)
     return redirect(node, read.client, read, out);
@@ -103,7 +104,7 @@ const holdsLease = (node: Node, now: Micros): boolean =>
   sameBallot(node.followerLease.ballot, node.leaderBallot) &&
   sameBallot(node.promised, node.leaderBallot);
 
-// Q4: reads that waited for a lease have one now.
+// Q4: assigns a read index to the reads that were waiting for a lease.
 function admitFollowerReads(node: Node, now: Micros, out: Effect[]): void {
   if (!holdsLease(node, now)) return;
   const index = Math.max(lastVoteIn(node, node.followerLease.ballot), node.followerLease.upTo);
@@ -116,14 +117,14 @@ function admitFollowerReads(node: Node, now: Micros, out: Effect[]): void {
   node.reads = node.reads.map((r) => (r.index >= 0 ? r : { ...r, index }));
 }
 
-// Q4: the last slot that it voted for in the leader's ballot; what was chosen before it was granted, the lease says.
+// Q4: returns the last slot voted for in `ballot`. The lease's `upTo` covers slots chosen before the grant.
 function lastVoteIn(node: Node, ballot: Ballot): Slot {
   let slot = node.log.lastVote();
   while (slot > node.commitIndex && !sameBallot(node.log.vote(slot)?.ballot ?? NO_BALLOT, ballot)) slot--;
   return slot;
 }
 
-// Q5: with how far it is behind what it has heard of.
+// Replies to a read, including how far the node lags behind the slots that it knows of (Q5).
 function answer(node: Node, r: Omit<FollowerRead, 'index'>, mode: ReadMode, out: Effect[]): void {
   const { client, session, sequence, operation } = r;
   const behind = Math.max(0, (node.behind?.upTo ?? 0) - node.appliedIndex, node.log.last() - node.appliedIndex);
@@ -136,7 +137,7 @@ function answer(node: Node, r: Omit<FollowerRead, 'index'>, mode: ReadMode, out:
   });
 }
 
-/** Q4: a follower asks; the leader grants it a lease, or says that it grants none now. */
+/** Q4: the leader grants or denies a follower's lease request. */
 export function onLeaseRequest(node: Node, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) {
@@ -155,7 +156,7 @@ export function onLeaseRequest(node: Node, from: Address, m: LeaseRequest, now: 
   });
 }
 
-/** Q4: the follower counts from when it asked. Where it is granted none, the leader itself answers what waits. */
+/** Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
 export function onLeaseGrant(node: Node, from: Address, m: LeaseGrant, now: Micros, out: Effect[]): void {
   const current = node.leader === from && sameBallot(node.leaderBallot, m.ballot);
   if (current && m.lastsMicros === 0) return redirectReads(node, out);

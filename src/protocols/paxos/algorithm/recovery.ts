@@ -1,5 +1,4 @@
-// From disk to a node: the fold over a log's records that gives back what must survive (D7), and the refusal to vote where the disk
-// is not what it was (D7, D8).
+// Rebuilds a node by replaying its disk records (D7). A node whose disk is damaged or lost does not vote (D7, D8).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from './ballot.ts';
 import { restore, type Checkpoint } from './checkpoint.ts';
@@ -9,7 +8,7 @@ import type { Node } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { Settings } from './settings.ts';
 
-/** A node with an empty memory, as its records leave it. `damage`: why its disk cannot be trusted, or null. */
+/** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverNode(id: NodeId, settings: Settings, records: Iterable<DiskRecord>, damage: string | null): Node {
   const found = replay(records);
   const node: Node = {
@@ -58,13 +57,13 @@ export function recoverNode(id: NodeId, settings: Settings, records: Iterable<Di
   return node;
 }
 
-// D8: a disk without its identity is lost or emptied. A store that is emptier than it should be is never taken for a new node.
+// D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
 function identityDamage(id: NodeId, settings: Settings, identity: NodeId | null): string | null {
   if (identity === id || settings.broken.has('amnesia')) return null;
   return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
 }
 
-/** What the records gave back so far: a fold, record by record. One owner. */
+/** State accumulated while replaying disk records. Mutable; do not share. */
 export interface Replay {
   identity: NodeId | null;
   promised: Ballot;
@@ -83,7 +82,7 @@ export const beginReplay = (): Replay => ({
   replayed: 0,
 });
 
-// D7: the newest checkpoint, and the records behind it; `promised` comes back as the largest ballot in any of them.
+// D7: recovers the newest checkpoint and the later records. `promised` is the highest ballot in any record.
 function replay(records: Iterable<DiskRecord>): Replay {
   const found = beginReplay();
   for (const r of records) replayRecord(found, r);
@@ -91,7 +90,7 @@ function replay(records: Iterable<DiskRecord>): Replay {
   return found;
 }
 
-/** After the last record: what the checkpoint covers is let go, and what is known to be chosen is marked. */
+/** Finishes a replay: discards the slots that the checkpoint covers and marks the chosen prefix. */
 export function endReplay(found: Replay): void {
   if (found.checkpoint !== null) {
     found.log.truncate(found.checkpoint.index);
@@ -100,7 +99,6 @@ export function endReplay(found: Replay): void {
   markChosenPrefix(found.log, found.commitIndex);
 }
 
-/** One record. */
 export function replayRecord(found: Replay, r: DiskRecord): void {
   found.replayed++;
   if (r.type === 'identity') {
@@ -114,7 +112,8 @@ export function replayRecord(found: Replay, r: DiskRecord): void {
   if (r.commitIndex > found.commitIndex) found.commitIndex = r.commitIndex;
 }
 
-// Up to the commit index that a record carries, a slot's entry is the learned one, or else the vote's (the record was written after it).
+// Up to a recorded commit index, a slot's chosen entry is the learned entry if there is one, and otherwise the vote, which was written
+// earlier.
 function markChosenPrefix(log: SlotLog, commitIndex: Slot): void {
   for (let slot = log.floor + 1; slot <= commitIndex; slot++) {
     const vote = log.vote(slot);

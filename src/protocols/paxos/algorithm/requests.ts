@@ -1,4 +1,4 @@
-// Clients' requests at a node: taken in, deduplicated, proposed as the window has room (L4, S2, E3, E4, B1).
+// Client request handling: admission, deduplication, and proposing within the window (L4, S2, E3, E4, B1).
 import type { Address, Micros } from '../../../base/units.ts';
 import { startElection } from './election.ts';
 import { isMember } from './configuration.ts';
@@ -11,7 +11,7 @@ import { isWitness } from './quorums.ts';
 import { onRead } from './reads.ts';
 import { redirect, reply } from './replies.ts';
 
-/** Requests that a node keeps waiting; more are redirected. */
+/** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUE = 1000;
 
 export function onRequest(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
@@ -30,14 +30,14 @@ export function onRequest(node: Node, client: Address, m: Request, now: Micros, 
   if (node.role === 'follower' && !delaysElection(node)) startElection(node, 'request', now, out);
 }
 
-/** Says why a request that has just come waits still, if it does; unless it has started an election, which says enough. */
+/** Reports why a new request is still queued, unless it started an election, which already explains the wait. */
 export function noteIfQueued(node: Node, { session, sequence }: Request, out: Effect[]): void {
   if (out.some((e) => e.kind === 'candidate' || e.kind === 'pre-vote')) return;
   if (node.queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'queue', session, sequence, why: whyQueued(node), length: node.queue.length });
 }
 
-// A read around the log. Where nobody leads until a request comes (E3, E4), it is a command like any other, and makes somebody lead.
+// Whether a read bypasses the log. If a request is needed to trigger an election (E3, E4), the read is handled as a normal command.
 const bypassesLog = (node: Node, m: Request): boolean =>
   m.mode === 'stale' || (m.mode !== 'log' && node.settings.election !== 'basic' && !(node.role === 'follower' && startsPhase1(node)));
 
@@ -57,11 +57,12 @@ function startsPhase1(node: Node): boolean {
   return election === 'basic' || (election === 'lazy' && node.leader === 0);
 }
 
-// E2, E3: not while it backs off, nor (lazy mode) while a candidate that it has promised to may take over. Its time-out will see the queue.
+// E2, E3: a request starts no election during backoff or, in lazy mode, while a promised candidate may still take over. The election
+// timeout handles the queue later.
 const delaysElection = (node: Node): boolean =>
   node.attempts > 0 || node.preVote !== null || (node.expecting && node.settings.election === 'lazy');
 
-// S2: the session table knows the reply.
+// S2: answers a duplicate request from the session table. Returns whether it was a duplicate.
 function answeredBefore(node: Node, client: Address, m: Request, out: Effect[]): boolean {
   const last = node.machine.session(m.session);
   if (last === undefined || m.sequence > last.sequence || node.settings.broken.has('no-dedup')) return false;
@@ -79,7 +80,10 @@ const hasRoom = (node: Node, l: Leadership): boolean =>
   l.transfer?.draining !== true &&
   mayPropose(node, l, l.nextSlot);
 
-/** L4: proposes waiting requests in the next free slots, within the window. B1: several in one entry. E4: one, in Basic mode. */
+/**
+ * L4: proposes queued requests in the next free slots within the window. Requests are batched (B1), except that Basic mode proposes only
+ * one (E4).
+ */
 export function proposeQueued(node: Node, l: Leadership, out: Effect[]): void {
   while (node.queue.length > 0 && hasRoom(node, l)) {
     if (node.settings.election === 'basic' && l.served) return;
@@ -93,7 +97,7 @@ export function proposeQueued(node: Node, l: Leadership, out: Effect[]): void {
   }
 }
 
-// B1: a batch is proposed when it is full, or when its time is over.
+// B1: a batch is proposed when it is full or its timer expires.
 function waitsForBatch(node: Node, l: Leadership, out: Effect[]): boolean {
   const { batchSize, batchMicros } = node.settings;
   if (node.queue.length >= batchSize || batchMicros === 0 || l.batchDue) {
@@ -113,7 +117,7 @@ export function onBatchTimer(node: Node): void {
   node.leadership.batchWaits = false;
 }
 
-// The rule that D5 holds back: with the switch on, the client hears "done" before anyone else has voted.
+// Implements `reply-early`, which violates D5: the client gets a reply before any other node has voted.
 function replyEarly(node: Node, q: WaitingRequest, out: Effect[]): void {
   reply(q.client, { ...q, result: node.machine.peek(q.operation) }, node.appliedIndex, out);
 }

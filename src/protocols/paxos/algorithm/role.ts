@@ -1,4 +1,4 @@
-// Follower, candidate or leader: how a node changes between them, whom it follows, and how long it waits for a leader (E1, E2, L7).
+// Role transitions, leader tracking and election timers (E1, E2, L7).
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from './ballot.ts';
 import type { Effect } from './effects.ts';
@@ -6,35 +6,35 @@ import { sameEntry, type Entry } from '../../common/entry.ts';
 import type { Node } from './node.ts';
 import { redirectQueue } from './replies.ts';
 
-/** E2: the back-off doubles at most this often. */
+/** E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
-/** E1, E3: restarts the time-out after which a follower takes its leader for dead. Basic mode has no failure detector. */
+/** E1, E3: restarts the timeout after which a follower suspects its leader. Basic mode has no failure detector. */
 export function resetElectionTimer(node: Node, out: Effect[]): void {
   if (node.role !== 'follower' || node.settings.election === 'basic') return;
   setElectionTimer(node, 1, out);
 }
 
-/** E1: drawn from [T, 2T); E2: the range grows by `factor`. */
+/** E1: the timeout is drawn from [T, 2T). E2: `factor` widens the range. */
 export function setElectionTimer(node: Node, factor: number, out: Effect[]): void {
   const T = node.settings.electionTimeoutMicros;
   out.push({ kind: 'timer', timer: 'election', min: T, max: T + T * factor - 1 });
 }
 
-/** E2: doubles with each candidacy in a row that came to nothing, up to a bound: time-outs too short for the network find their length. */
+/** E2: doubles with each consecutive failed candidacy, up to a limit, so that a timeout too short for the network adapts. */
 export const growth = (node: Node): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
 
-/** E2: waits a random, growing time before it starts an election again. */
+/** E2: waits a random, increasing time before the next election. */
 export function backOff(node: Node, out: Effect[]): void {
   node.attempts++;
   out.push({ kind: 'back-off', attempts: node.attempts });
   setElectionTimer(node, growth(node), out);
 }
 
-/** A message of the leader of `ballot` has come. */
+/** Records contact from the leader of `ballot`. */
 export function hearLeader(node: Node, from: NodeId, ballot: Ballot, now: Micros, out: Effect[]): void {
   const late = compareBallots(ballot, node.leaderBallot) < 0;
-  if (node.id === from || late) return; // a higher ballot has led since
+  if (node.id === from || late) return; // Ignore a leader that a higher ballot has replaced.
   node.attempts = 0;
   node.expecting = false;
   node.heardAt = now;
@@ -48,7 +48,6 @@ export function hearLeader(node: Node, from: NodeId, ballot: Ballot, now: Micros
   resetElectionTimer(node, out);
 }
 
-/** Gives up its leadership or candidacy. */
 export function becomeFollower(node: Node, out: Effect[]): void {
   node.role = 'follower';
   node.candidacy = null;
@@ -57,7 +56,10 @@ export function becomeFollower(node: Node, out: Effect[]): void {
   for (const timer of ['candidacy', 'heartbeat', 'resend', 'learn', 'batch', 'lease'] as const) out.push({ kind: 'cancel', timer });
 }
 
-/** L7, E6: it can lead no more. A candidate backs off (E2); a leader's waiting requests are redirected or stay unanswered. */
+/**
+ * L7, E6: ends a leadership or candidacy. A candidate backs off (E2). A leader redirects queued requests and leaves proposed requests
+ * unanswered.
+ */
 export function stepDown(node: Node, seen: Ballot, why: Extract<Effect, { kind: 'step-down' }>['why'], out: Effect[]): void {
   const was = node.role === 'leader' ? 'leader' : 'candidate';
   out.push({ kind: 'step-down', ballot: node.ballot, seen, was, why });
@@ -68,8 +70,8 @@ export function stepDown(node: Node, seen: Ballot, why: Extract<Effect, { kind: 
 }
 
 /**
- * L7: others know an entry to be chosen, in a slot up to `upTo`, that this leader does not propose, nor had Phase 1 shown that the slot was used: it has been
- * overtaken. It must tell no commit index beyond, or whoever voted for its own entry there would take that for the chosen one (R2).
+ * L7: steps down if a slot up to `upTo` was chosen with an entry that this leader neither proposed nor could expect from Phase 1.
+ * Announcing a commit index past that slot would make followers treat the leader's own entry as chosen (R2).
  */
 export function stepDownIfOvertaken(node: Node, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
   const l = node.leadership;

@@ -1,54 +1,54 @@
-// What a node is told about the cluster and its own timing. Shared by all nodes; replaced whole when a control moves.
+// Cluster and timing settings. All nodes share one object, which is replaced when a setting changes.
 import type { Micros, NodeId } from '../../../base/units.ts';
 import type { QuorumSettings } from './quorums.ts';
 import type { SwitchName } from './switches.ts';
 
-/** The rules that are turned off, by the names of their switches. */
+/** The set of disabled rules, identified by switch name. */
 export type Broken<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;
 
 export interface Settings extends QuorumSettings {
-  /** The members that the cluster began with, in order. Later ones come through the log (M1). */
+  /** The initial members, in order. Later configurations come from the log (M1). */
   readonly members: readonly NodeId[];
-  /** E1, E3, E4, E7: who starts Phase 1, and when. */
+  /** E1, E3, E4, E7: election mode, which determines which node starts Phase 1 and when. */
   readonly election: 'eager' | 'lazy' | 'basic' | 'ble';
-  /** T: a follower's time-out is drawn from [T, 2T). */
+  /** T: a follower's election timeout is drawn from [T, 2T). */
   readonly electionTimeoutMicros: Micros;
-  /** E5: a node asks whether others would promise before it starts an election. */
+  /** E5: run a pre-vote before starting an election. */
   readonly preVote: boolean;
-  /** E6: a leader that no quorum answers steps down. */
+  /** E6: a leader steps down if no quorum responds. */
   readonly checkQuorum: boolean;
-  /** H3: the node that should lead when it can; 0: none. */
+  /** H3: the node that should lead whenever it can, or 0 for none. */
   readonly preferredLeader: NodeId;
-  /** F4: an Accept goes to a quorum only. */
+  /** F4: send each Accept to only a quorum. */
   readonly thrifty: boolean;
   readonly heartbeatMicros: Micros;
-  /** L6: after this long without an answer a message is sent again. */
+  /** L6: interval after which an unanswered message is resent. */
   readonly resendMicros: Micros;
-  /** How long a node waits before it asks for entries that it was told are chosen. */
+  /** Delay before a node requests missing chosen entries. */
   readonly catchUpMicros: Micros;
-  /** L4: new entries go at most this many slots beyond the commit index; at most α. */
+  /** L4: maximum distance of a new entry from the commit index. Must not exceed α. */
   readonly window: number;
-  /** α: no slot is proposed in that lies further beyond the commit index. Belongs to the cluster, never changes. */
+  /** α: maximum distance of any proposal from the commit index. Fixed for the lifetime of the cluster. */
   readonly alpha: number;
-  /** B1: commands in one entry at most, and how long a leader waits for them. */
+  /** B1: maximum commands per entry, and the maximum wait for a batch to fill. */
   readonly batchSize: number;
   readonly batchMicros: Micros;
-  /** C3–C5: a checkpoint every so many applied entries (0: none). */
+  /** C3–C5: applied entries between checkpoints; 0 disables checkpoints. */
   readonly checkpointEvery: number;
   readonly checkpointPolicy: 'own' | 'coordinated';
   readonly checkpointMode: 'blocking' | 'background' | 'idle';
-  /** What serialising a KiB costs. */
+  /** Time to serialize one KiB. */
   readonly serialiseMicrosPerKib: Micros;
-  /** C4: how long the leader waits for all; C5: how long an idle-time checkpoint may be put off. */
+  /** Maximum time that the leader waits for all checkpoints (C4), or that an idle-time checkpoint is deferred (C5). */
   readonly checkpointWaitMicros: Micros;
-  /** Q3, Q4: length of the leader's lease and of a follower's (0: none), and ε, the bound on a clock's rate. */
+  /** Q3, Q4: leader and follower lease durations (0 disables them), and ε, the bound on clock drift. */
   readonly leaseMicros: Micros;
   readonly followerLeaseMicros: Micros;
   readonly driftBoundPpm: number;
-  /** Rules turned off. Empty in a world that claims to be Paxos. */
+  /** Disabled rules. Empty for correct Paxos. */
   readonly broken: Broken<SwitchName>;
 }
 
-/** C4 needs a leader that stays, so in Basic mode each node takes its own checkpoints (C3). */
+/** C4 needs a stable leader, so in Basic mode each node takes its own checkpoints (C3). */
 export const isCoordinated = (s: Pick<Settings, 'checkpointPolicy' | 'election'>): boolean =>
   s.checkpointPolicy === 'coordinated' && s.election !== 'basic';

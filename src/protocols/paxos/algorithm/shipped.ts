@@ -1,4 +1,4 @@
-// Where each broken rule has been met: a system that had the bug, or how a system comes to have it. Of others only what has been published is told.
+// For each rule switch, a real system that had the bug or a way in which it arises. Claims about named systems use only published sources.
 import type { SwitchName } from './switches.ts';
 
 export const SHIPPED: Readonly<Record<SwitchName, string>> = {

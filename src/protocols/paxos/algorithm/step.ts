@@ -1,6 +1,6 @@
-// The whole protocol as one pure function (SPEC.md): (state, input) → effects. It changes the state that it is given and touches nothing else: no
-// clock, no network, no disk, no chance. Whoever owns the state carries the effects out (core/sim/node-host.ts). A message is handled by the role that it
-// concerns; then `progress.ts` does what has become possible.
+// The protocol as one deterministic function (SPEC.md). `step` mutates only the node that it is given and uses no clock, network, disk or
+// randomness. The caller executes the returned effects (core/sim/node-host.ts). Each input goes to its handler, and then `advanceNode`
+// makes any progress that became possible.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
 import { acknowledge, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
@@ -30,10 +30,7 @@ import { noteIfQueued, onBatchTimer, onRequest } from './requests.ts';
 import { resetElectionTimer } from './role.ts';
 import { noteReached, onTakeOver, onTransfer, probeIfPreferred, transferToPreferred } from './transfer.ts';
 
-/**
- * Handles one input. `now` is the node's own clock.
- * Returns the effects in the order in which they must be carried out.
- */
+/** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function step(node: Node, input: NodeInput, now: Micros): Effect[] {
   const out: Effect[] = [];
   if (node.damage !== null && input.kind !== 'start') {
@@ -70,7 +67,7 @@ function handle(node: Node, input: NodeInput, now: Micros, out: Effect[]): void 
   }
 }
 
-// D7: what recovery found is told first; then the known chosen entries are replayed through the state machine.
+// D7: reports the recovery result before the known chosen entries are replayed through the state machine.
 function start(node: Node, isNew: boolean, now: Micros, out: Effect[]): void {
   const { replayed, promised, damage } = node;
   out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
@@ -137,13 +134,13 @@ function onMessage(node: Node, from: Address, m: Message, now: Micros, out: Effe
       return onRequest(node, from, m, now, out);
     case 'Reply':
     case 'Redirect':
-      return; // for clients
+      return; // Only clients receive these messages.
     default:
       return assertNever(m);
   }
 }
 
-// L1: to a candidate. M4: to a leader that needs the members of a new configuration as well.
+// Routes a promise to the candidate (L1), or to a leader that needs promises from a new configuration (M4).
 function onAnyPromise(node: Node, from: Address, m: PromiseMessage, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && sameBallot(l.ballot, m.ballot)) onLatePromise(node, l, from, m, out);
@@ -181,7 +178,7 @@ function onTimer(node: Node, timer: TimerName, now: Micros, out: Effect[]): void
   }
 }
 
-// L6: what has not been answered is sent again.
+// L6: resends unanswered messages.
 function onResendTimer(node: Node, now: Micros, out: Effect[]): void {
   if (node.role === 'follower') return;
   const { resendMicros } = node.settings;

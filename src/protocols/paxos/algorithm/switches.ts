@@ -1,6 +1,6 @@
-// The break-it switches: each turns off one rule that keeps Paxos safe. All off in any world that claims to be Paxos.
+// Rule switches: each disables one Paxos safety rule. Correct Paxos has all switches off.
 
-/** Name → what is broken, in one sentence. */
+/** Maps each switch name to a one-sentence description of the broken rule. */
 export const SWITCHES = {
   'promise-before-sync': 'A promise leaves the node before its record is synced (rule D2 off).',
   'vote-before-sync': 'An Accepted leaves the node, and the leader counts its own vote, before the vote is synced (rule D3 off).',

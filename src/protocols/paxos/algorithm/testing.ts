@@ -1,4 +1,4 @@
-// For the tests of this folder: a node driven by hand, one input at a time, and short ways to read what it wants done.
+// Test helpers for driving a node one input at a time and inspecting its effects.
 import type { SwitchName } from './switches.ts';
 import type { Effect, Note, NoteKind, TimerName } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -42,7 +42,7 @@ export const settings = (change: Partial<Settings> = {}): Settings => ({
 
 export const broken = (...names: SwitchName[]): Partial<Settings> => ({ broken: new Set(names) });
 
-/** A node that comes up with these records behind its identity; a new one where there are none. */
+/** Starts a node from these disk records, or as a new node if there are none. */
 export function up(id: number, change: Partial<Settings> = {}, records: readonly DiskRecord[] = []): Node {
   const node = recoverNode(id, settings(change), [{ type: 'identity', node: id, incarnation: 1 }, ...records], null);
   step(node, { kind: 'start', isNew: records.length === 0 }, 0);
@@ -65,7 +65,7 @@ export const request = (value: string, session = 101_000, sequence = 1): Message
   mode: 'log',
 });
 
-/** Messages that leave at once. */
+/** Returns the messages of this type that are sent immediately. */
 export const sends = <T extends MessageType>(
   effects: readonly Effect[],
   type: T,
@@ -74,7 +74,7 @@ export const sends = <T extends MessageType>(
     e.kind === 'send' && e.message.type === type ? [{ to: e.to, message: e.message as Extract<Message, { type: T }> }] : [],
   );
 
-/** Messages that wait for a write, with the record they wait for. */
+/** Returns the messages of this type that wait for a sync, each with its record. */
 export const waits = <T extends MessageType>(
   effects: readonly Effect[],
   type: T,
@@ -90,7 +90,7 @@ export const waits = <T extends MessageType>(
 export const notes = <K extends NoteKind>(effects: readonly Effect[], kind: K): Extract<Note, { kind: K }>[] =>
   effects.flatMap((e) => (e.kind === kind ? [e as Extract<Note, { kind: K }>] : []));
 
-/** A leader of 1.n1 among three, by its own promise and n2's. */
+/** Returns n1 as the leader of three nodes in ballot 1.n1, with promises from itself and n2. */
 export function leader(change: Partial<Settings> = {}, votes: Extract<Message, { type: 'Promise' }>['votes'] = [], chosenUpTo = 0): Node {
   const n1 = up(1, change);
   const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;

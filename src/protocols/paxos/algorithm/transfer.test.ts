@@ -1,4 +1,3 @@
-// Leadership transfer, one node and one input at a time.
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import type { Message } from './messages.ts';
@@ -14,10 +13,10 @@ const ack = (round: number) => ({ type: 'HeartbeatAck', ballot: B, sentAt: 0, ro
 const heartbeat = (b = B): Message => ({ type: 'Heartbeat', ballot: b, commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
 
 describe('the leader', () => {
-  it('[H1] works on until the successor answers, finishes its open slots, and sends its clients there', () => {
+  it('[H1] keeps serving until the successor responds, then drains open slots and redirects clients to it', () => {
     const n1 = leader();
     ask(n1, 3);
-    say(n1, 3, ack(1)); // of a heartbeat from before the request
+    say(n1, 3, ack(1)); // Acknowledges a heartbeat sent before the transfer request.
     expect(notes(say(n1, 101, request('1')), 'propose')).toHaveLength(1);
     say(n1, 3, ack(2));
     expect(notes(say(n1, 102, request('2', 102_000)), 'queue')).toMatchObject([{ why: 'transfer' }]);
@@ -28,7 +27,7 @@ describe('the leader', () => {
     expect(n1.role).toBe('follower');
   });
 
-  it('[H1] refuses itself and a node that is no member, and gives up on a silent one', () => {
+  it('[H1] rejects a transfer to itself or a non-member, and abandons a transfer to an unresponsive node', () => {
     const n1 = leader();
     expect([1, 4].map((to) => notes(ask(n1, to), 'transfer')[0]!.why)).toEqual(['leads', 'no-member']);
     ask(n1, 3);
@@ -36,7 +35,7 @@ describe('the leader', () => {
     expect(n1.role).toBe('leader');
   });
 
-  it('[H1] waits until the follower leases are over, and grants no new one', () => {
+  it('[H1] waits for follower leases to expire and grants no new ones', () => {
     const n1 = leader(LEASES);
     const granted = (): number => sends(say(n1, 2, { type: 'LeaseRequest', ballot: B, sentAt: 0 }), 'LeaseGrant')[0]!.message.lastsMicros;
     say(n1, 2, ack(1));
@@ -55,8 +54,8 @@ describe('the leader', () => {
   });
 });
 
-describe('the others', () => {
-  it('[H2] the successor needs no pre-votes, waits for no lease, and takes over once', () => {
+describe('the other nodes', () => {
+  it('[H2] the successor skips the pre-vote and the lease wait, and campaigns only once', () => {
     const n3 = up(3, { ...LEASES, preVote: true });
     say(n3, 1, heartbeat());
     const takeOver: Message = { type: 'TakeOver', ballot: B, commitIndex: 0 };
@@ -64,7 +63,7 @@ describe('the others', () => {
     expect(notes(say(n3, 1, takeOver), 'candidate')).toEqual([]);
   });
 
-  it('[H2] an acceptor is free of the lease of the resigned ballot, but not of a later one', () => {
+  it('[H2] an acceptor releases a lease from the resigned ballot, but not from a later ballot', () => {
     const promises = [B, ballot(2, 1)].map((followed) => {
       const n2 = up(2, LEASES);
       say(n2, 1, heartbeat(followed));

@@ -1,4 +1,5 @@
-// Leadership transfer (H1–H3): a leader steps down and tells another node to start an election at once. That node runs Phase 1 like any candidate.
+// Leadership transfer (H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase 1
+// like any candidate.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { noteRound } from './acceptor.ts';
 import { sendProbes } from './ballot-election.ts';
@@ -15,14 +16,14 @@ import { isWitness } from './quorums.ts';
 import { redirect, redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 
-/** H1: an operator asks for it. */
+/** H1: handles an operator's transfer request. */
 export function onTransfer(node: Node, to: NodeId, now: Micros, out: Effect[]): void {
   const why = whyNot(node, to);
   if (why === null) begin(node, to, 'asked', now, out);
   else out.push({ kind: 'transfer', stage: 'refused', to, why });
 }
 
-/** H3: at each heartbeat the preferred leader probes the others. Returns whether a quorum has answered since the last one. */
+/** H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
 export function probeIfPreferred(node: Node, now: Micros, out: Effect[]): boolean {
   if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
   const ready = isQuorumOfAll(node, node.reached, 'both') && now >= node.barredUntil;
@@ -31,12 +32,12 @@ export function probeIfPreferred(node: Node, now: Micros, out: Effect[]): boolea
   return ready;
 }
 
-/** H3: only answers to those probes count. */
+/** H3: records a probe reply, but only while this node is probing as the preferred leader. */
 export function noteReached(node: Node, from: Address): void {
   if (node.reached !== 0) node.reached |= bitOf(from);
 }
 
-/** H3: the preferred leader has said that it is ready. */
+/** H3: starts a transfer after the preferred leader reports that it is ready. */
 export function transferToPreferred(node: Node, now: Micros, out: Effect[]): void {
   const to = node.settings.preferredLeader;
   if (node.leadership?.transfer === null && whyNot(node, to) === null) begin(node, to, 'preferred', now, out);
@@ -58,7 +59,7 @@ function begin(node: Node, to: NodeId, stage: 'asked' | 'preferred', now: Micros
   l.transfer = { to, round: l.round, goal: node.commitIndex, leasesEnd, draining: false };
 }
 
-/** H1: waits for the successor, then for the open slots, then steps down. It gives up after 2T. */
+/** H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after 2T. */
 export function progressTransfer(node: Node, l: Leadership, t: Transfer, now: Micros, out: Effect[]): void {
   if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || whyNot(node, t.to) !== null) {
     l.transfer = null;
@@ -73,19 +74,19 @@ export function progressTransfer(node: Node, l: Leadership, t: Transfer, now: Mi
   out.push({ kind: 'transfer', stage: 'draining', to: t.to });
 }
 
-// H2: it stops leading in the step in which TakeOver leaves. So its lease is over, whenever that message arrives.
+// H2: the leader steps down in the same step that sends TakeOver, so its lease has ended whenever the message arrives.
 function resign(node: Node, l: Leadership, to: NodeId, out: Effect[]): void {
   out.push({ kind: 'step-down', ballot: l.ballot, seen: NO_BALLOT, was: 'leader', why: 'transfer' });
   out.push({ kind: 'transfer', stage: 'sent', to });
   out.push({ kind: 'send', to, message: { type: 'TakeOver', ballot: l.ballot, commitIndex: node.commitIndex } });
   becomeFollower(node, out);
-  node.leader = to; // where it sends its clients
+  node.leader = to; // Redirect clients to the successor.
   redirectQueue(node, out);
   for (const read of l.reads) redirect(node, read.client, read, out);
   resetElectionTimer(node, out);
 }
 
-/** H2: the successor starts an election without pre-votes, unless it has met a higher ballot since. */
+/** H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
 export function onTakeOver(node: Node, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
   const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
   if (late || node.role !== 'follower' || !mayLead(node)) {

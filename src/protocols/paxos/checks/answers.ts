@@ -1,5 +1,5 @@
-// What clients are told: I9 (an answered command is chosen, and stays so through every crash) and the second half of I8 (the answer is the
-// one effect's result). It sees replies as they leave, the choices, and the disks.
+// Checks replies to clients: I9 (an answered command is chosen and survives every crash) and the second half of I8 (the reply matches the
+// result of the command's single execution).
 import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import { printBallot } from '../algorithm/ballot.ts';
 import { printEntry, type Entry, type OperationResult } from '../../common/entry.ts';
@@ -10,25 +10,25 @@ import type { Choices } from './choices.ts';
 import { whatIsOn } from './promises.ts';
 import { atEvent, codeOf, finding, printCommand, printNodes, printResult, type Finding, type Tried } from '../../../core/checks/wording.ts';
 
-/** A session's last command that is chosen. A value. */
+/** A session's last chosen command. Immutable. */
 interface ChosenCommand {
   readonly sequence: number;
   readonly slot: Slot;
 }
 
-/** A session's last answer. A value. */
+/** A session's last reply. Immutable. */
 interface Answer {
   readonly sequence: number;
   readonly slot: Slot;
   readonly event: EventNumber;
 }
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Answers {
   private chosen = new Map<SessionId, ChosenCommand>();
   private answered = new Map<SessionId, Answer>();
 
-  /** A slot is chosen: its commands may be answered. */
+  /** Records the commands of a chosen slot, which may then be answered. */
   onChosen(entry: Entry, slot: Slot): void {
     if (entry.type !== 'commands') return;
     for (const { session, sequence } of entry.commands) {
@@ -37,7 +37,7 @@ export class Answers {
     }
   }
 
-  /** I9, I8: a reply leaves. */
+  /** I9, I8: checks a reply as it is sent. */
   onReply(node: NodeId, m: Reply, event: EventNumber, applied: Applied, tried: Tried): Finding | null {
     tried.I9!++;
     const c = this.chosen.get(m.session);
@@ -49,7 +49,7 @@ export class Answers {
     return e.sequence > m.sequence || sameResult(e.result, m.result) ? null : otherResult(node, m, event, e.slot, e.result);
   }
 
-  /** I9: after a crash, each session's last answered command is still on a quorum of disks, those that were lost for good apart. */
+  /** I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt. */
   onCrash(
     crashed: SimNode,
     nodes: readonly SimNode[],
@@ -67,7 +67,7 @@ export class Answers {
     };
     for (const [session, answer] of this.answered) {
       const c = choices.get(answer.slot);
-      // What the crashed disk still holds it has not lost; the other disks are as they were.
+      // If the crashed disk still has the vote, nothing was lost, because the other disks are unchanged.
       if (c === undefined || c.event < 0 || holds(crashed, answer.slot, codeOf(c.ballot))) continue;
       const keeps = nodes.filter((n) => holds(n, answer.slot, codeOf(c.ballot)));
       if (
@@ -101,7 +101,7 @@ export class Answers {
   }
 }
 
-// Once a checkpoint covers the slot, whoever installs it knows that it is chosen: members that came later have no votes there.
+// A checkpoint that covers the slot proves it chosen to any node that installs it. Members that joined later have no votes there.
 const isCovered = (nodes: readonly SimNode[], disks: ReadonlyMap<NodeId, ReturnType<typeof whatIsOn>>, slot: Slot): boolean =>
   nodes.some((n) => (disks.get(n.id)?.covered ?? 0) >= slot);
 

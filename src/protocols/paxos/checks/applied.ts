@@ -1,5 +1,5 @@
-// What nodes apply: I6 (the chosen entries, in order, without a gap, once each), I7 (equal digests at equal slots) and the first half of
-// I8 (a command takes effect once). It compares what nodes announce when they apply with what the votes made chosen.
+// Checks applied entries against the chosen entries: I6 (applied in order, without gaps, once each), I7 (equal digests at equal slots) and
+// the first half of I8 (a command takes effect once).
 import { Chunked } from '../../../base/chunked.ts';
 import { printDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
@@ -9,25 +9,25 @@ import type { Choices } from './choices.ts';
 import type { Reads } from '../../../core/checks/reads.ts';
 import { finding, printCommand, printResult, type Finding, type Tried } from '../../../core/checks/wording.ts';
 
-/** What the first node to apply a slot announced. A value. */
+/** The result reported by the first node to apply a slot. Immutable. */
 interface Announced {
   readonly digest: number;
-  /** How many of the slot's commands took effect. */
+  /** Number of the slot's commands that took effect. */
   readonly effects: number;
   readonly by: NodeId;
 }
 
-/** A session's last command that took effect. A value. */
+/** A session's last command that took effect. Immutable. */
 export interface TookEffect {
   readonly sequence: number;
   readonly slot: Slot;
   readonly result: OperationResult;
 }
 
-/** Not known: a run that begins with disks does not say how far its nodes have applied. */
+/** Applied index of a node in a run that starts from existing disks, until the node reports one. */
 const UNKNOWN = -1;
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Applied {
   private upTo: Slot[];
   private announced = new Chunked<Announced>();
@@ -37,7 +37,7 @@ export class Applied {
     this.upTo = Array.from({ length: nodes + 1 }, () => (known ? 0 : UNKNOWN));
   }
 
-  /** How far the node has applied, by its own announcements since it came up. */
+  /** Returns the applied index that the node has reported since it started. */
   of(node: NodeId): Slot {
     return this.upTo[node]!;
   }
@@ -46,28 +46,28 @@ export class Applied {
     return this.effects.get(session);
   }
 
-  /** A node that comes up replays from behind its checkpoint; one that installs a checkpoint goes on from there. */
+  /** Resets the node's applied index to a checkpoint that it recovered from or installed. */
   onBase(node: NodeId, index: Slot): void {
     this.upTo[node] = index;
   }
 
-  /** The digest after a slot, as whoever applied it first announced it. */
+  /** Returns the digest reported by the first node to apply the slot. */
   digestAt(slot: Slot): number | undefined {
     return this.announced.get(slot)?.digest;
   }
 
-  /** Lets go of what every node holds under a durable checkpoint. */
+  /** Discards the slots that every node has in a durable checkpoint. */
   forget(index: Slot): void {
     this.announced.forget(Math.min(index, this.announced.length));
   }
 
-  /** For a run that begins with disks: what a checkpoint says took effect. */
+  /** Seeds the checker from a checkpoint, for a run that starts from existing disks. */
   assumeCheckpoint(index: Slot, digest: number, sessions: readonly (readonly [SessionId, number, OperationResult])[]): void {
     for (const [session, sequence, result] of sessions) this.effects.set(session, { sequence, slot: index, result });
     this.announced.set(index, { digest, effects: 0, by: 0 });
   }
 
-  /** I6, I8, I7: the node announces that it has applied a slot. */
+  /** I6, I8, I7: checks a node's report that it applied a slot. */
   onApply(node: NodeId, note: Note & { readonly kind: 'apply' }, choices: Choices, reads: Reads, tried: Tried, out: Finding[]): void {
     const wrong = this.inOrder(node, note, choices, tried);
     if (wrong !== null) out.push(wrong);
@@ -78,7 +78,7 @@ export class Applied {
     if (differs !== null) out.push(differs);
   }
 
-  /** For a run that begins with disks: what its chosen prefix must have given. */
+  /** Seeds the result of a chosen slot, for a run that starts from existing disks. */
   assume(slot: Slot, digest: number, results: readonly AppliedResult[]): void {
     for (const r of results) if (!r.repeated) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
     this.announced.set(slot, { digest, effects: countEffects(results), by: 0 });
@@ -134,7 +134,7 @@ export class Applied {
     return first.digest === digest ? null : digestsDiffer(node, slot, digest, first);
   }
 
-  // I8: in the order of the slots, a command takes effect if and only if its number is above its session's last.
+  // I8: in slot order, a command takes effect if and only if its sequence number is above its session's last.
   private onFirst(node: NodeId, slot: Slot, results: readonly AppliedResult[], tried: Tried): Finding | null {
     for (const r of results) {
       tried.I8!++;

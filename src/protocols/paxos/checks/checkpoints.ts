@@ -1,5 +1,5 @@
-// I12: a checkpoint holds chosen slots only, and the log is cut only below a durable checkpoint. I7 for checkpoints: the digest is the one at its
-// index. It compares what nodes announce with the choices, with what was applied, and with the disks.
+// Checks I12 (a checkpoint contains only chosen slots, and the log is truncated only below a durable checkpoint) and I7 for checkpoints
+// (the digest matches the state at the checkpoint's index).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { printDigest } from '../../../base/digest.ts';
 import type { Note } from '../algorithm/effects.ts';
@@ -7,7 +7,7 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { Choices } from './choices.ts';
 import { finding, type Finding, type Tried } from '../../../core/checks/wording.ts';
 
-/** The index of the newest readable checkpoint among the first `rows` rows of a disk; 0 where there is none. */
+/** Returns the index of the newest readable checkpoint in the first `rows` rows of the node's disk, or 0 if there is none. */
 export function checkpointOn(n: SimNode, rows: number): Slot {
   for (let i = rows - 1; i >= 0; i--) {
     const row = n.disk.rows.get(i)!;
@@ -16,7 +16,7 @@ export function checkpointOn(n: SimNode, rows: number): Slot {
   return 0;
 }
 
-/** How far each node's log is cut. Owned; copy with `clone()`. */
+/** Tracks how far each node's log is truncated. Mutable; copy with `clone()`. */
 export class Checkpoints {
   private floors: Slot[];
 
@@ -24,7 +24,7 @@ export class Checkpoints {
     this.floors = Array.from({ length: nodes + 1 }, () => 0);
   }
 
-  /** I12, I7: a checkpoint is written or installed. `first`: the digest that it must have, where that is known. */
+  /** I12, I7: checks a written or installed checkpoint. `expectedDigest` is undefined if unknown. */
   onCheckpoint(
     node: NodeId,
     note: Extract<Note, { kind: 'checkpoint' | 'install' }>,
@@ -40,7 +40,7 @@ export class Checkpoints {
     return first === digest ? null : otherDigest(node, index, digest, first);
   }
 
-  /** I12: the node says that it has cut its log. */
+  /** I12: checks a log truncation that a node reports. */
   onTruncate(n: SimNode, index: Slot, tried: Tried): Finding | null {
     tried.I12!++;
     const durable = checkpointOn(n, n.disk.durable);
@@ -62,12 +62,12 @@ export class Checkpoints {
     );
   }
 
-  /** A node's disk is lost, or a new node is there: it holds nothing. */
+  /** Resets a node that is new or has lost its disk. */
   reset(node: NodeId): void {
     this.floors[node] = 0;
   }
 
-  /** Every node holds the slots up to here under a durable checkpoint. */
+  /** Returns the highest slot that every node has truncated under a durable checkpoint. */
   everywhere(nodes: number): Slot {
     let least = this.floors[1] ?? 0;
     for (let n = 2; n <= nodes; n++) least = Math.min(least, this.floors[n] ?? 0);

@@ -1,5 +1,4 @@
-// Each invariant on hand-made events: what it must let pass, and the smallest thing that it must not. The worlds in which real nodes do wrong
-// are in switches.test.ts; here stand the cases that a world does not easily come to.
+// Tests each invariant with synthetic events that simulations rarely produce. Violations by real nodes are tested in switches.test.ts.
 import { describe, expect, it } from 'vitest';
 import type { Note } from '../algorithm/effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
@@ -13,13 +12,13 @@ import { runSeed } from '../../../core/search/run-seed.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
 import { CHECK_TITLES, Checks } from './checks.ts';
 
-/** A quiet world of five whose events are told to its checks by hand. */
+/** Feeds synthetic events to the checks of an idle five-node world. */
 class Told {
   readonly world: World = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
   checks = new Checks(this.world);
   private number = 0;
 
-  /** Tells one event; returns what the checks say. */
+  /** Feeds one event to the checks and returns the violation, if any. */
   tell(
     actor: number,
     what: { sent?: Message[]; written?: DiskRecord[]; notes?: Note[]; worldNotes?: WorldNote[]; input?: Input },
@@ -54,7 +53,7 @@ class Told {
     return this.checks.observe(record, this.world);
   }
 
-  /** Node n votes: its row, and its Accepted. */
+  /** Simulates a vote by node `n`: the disk record and the Accepted message. */
   vote(n: number, round: number, owner: number, slot: number, entry: Entry): Violation | null {
     const b = ballot(round, owner);
     return this.tell(n, {
@@ -102,10 +101,10 @@ const promise = (round: number, node: number): Message => ({
 });
 
 describe('I1: one entry per slot is ever chosen', () => {
-  it('two quorums for two entries, in two ballots', () => {
+  it('detects two quorums that choose different entries in different ballots', () => {
     const t = new Told();
     t.choose(7, A, 1, 1, [3, 4, 5]);
-    t.vote(1, 2, 2, 7, B); // I5 speaks here first: two majorities share a node, so one of the ballots ought to have known
+    t.vote(1, 2, 2, 7, B); // I5 fires first: two majorities share a node, so one ballot should have seen the other's vote.
     t.vote(2, 2, 2, 7, B);
     expect(t.vote(3, 2, 2, 7, B)).not.toBeNull();
     const v = t.checks.allFound(5).find((found) => found.invariant === 'I1')!;
@@ -114,7 +113,7 @@ describe('I1: one entry per slot is ever chosen', () => {
     expect(v.facts[1]).toBe('At event 5 x=2 was chosen in slot 7: n1, n2 and n3 had voted for it in ballot 2.n2.');
   });
 
-  it('votes in different ballots make no quorum together, and one node votes once', () => {
+  it('does not combine votes from different ballots or count a node twice', () => {
     const t = new Told();
     for (const [n, round] of [
       [1, 1],
@@ -133,7 +132,7 @@ describe('I1: one entry per slot is ever chosen', () => {
 });
 
 describe('I2: ballots', () => {
-  it('one that has two entries on the disks that a run begins with', () => {
+  it('detects a ballot with two entries on the initial disks', () => {
     const disks = [A, B].map((entry, i) => [
       { lsn: 1, record: { type: 'identity', node: i + 1, incarnation: 0 } as const },
       { lsn: 2, record: { type: 'vote', ballot: ballot(2, 1), slot: 1, entry, commitIndex: 0 } as const },
@@ -144,7 +143,7 @@ describe('I2: ballots', () => {
     expect(checks.observe(world.step()!, world)).toBeNull();
   });
 
-  it('one ballot, one slot, two entries: before and after the choice', () => {
+  it('detects two entries for one ballot and slot, before and after the slot is chosen', () => {
     const t = new Told();
     expect(t.propose(1, 1, 3, A)).toBeNull();
     expect(t.propose(1, 1, 3, put('x', '1'))).toBeNull();
@@ -153,7 +152,7 @@ describe('I2: ballots', () => {
     expect(t.propose(1, 1, 4, B)).toMatchObject({ invariant: 'I2', slot: 4 });
   });
 
-  it('a ballot of somebody else, and a ballot used in two lives', () => {
+  it('detects use of another node’s ballot, and reuse of a ballot after a restart', () => {
     const t = new Told();
     const prepare = (n: number, round: number, owner: number): Violation | null =>
       t.tell(n, { sent: [{ type: 'Prepare', ballot: ballot(round, owner), firstSlot: 1 }] });
@@ -168,8 +167,8 @@ describe('I2: ballots', () => {
   });
 });
 
-describe('I3: no word below a word that was sent', () => {
-  it('a vote or a promise below a promise; as high is no lower', () => {
+describe('I3: no promise or vote below an earlier promise', () => {
+  it('detects a vote or promise below a sent promise, and allows an equal ballot', () => {
     const t = new Told();
     t.tell(4, { sent: [promise(3, 1)] });
     expect(t.tell(4, { sent: [promise(3, 1)] })).toBeNull();
@@ -183,7 +182,7 @@ describe('I3: no word below a word that was sent', () => {
     ]);
   });
 
-  it('a copy made by the network, or by hand, is not the node’s word', () => {
+  it('ignores duplicates made by the network or the user', () => {
     const t = new Told();
     t.tell(4, { sent: [promise(3, 1)] });
     const world = t.world;
@@ -215,8 +214,8 @@ describe('I3: no word below a word that was sent', () => {
   });
 });
 
-describe('I4: what has left is on the disk', () => {
-  it('a promise, and a vote, that the disk does not have after a crash', () => {
+describe('I4: sent promises and votes are durable', () => {
+  it('detects a promise or vote missing from the disk after a crash', () => {
     const t = new Told();
     t.tell(4, { sent: [promise(3, 1)] });
     const v = t.crash(4)!;
@@ -228,7 +227,7 @@ describe('I4: what has left is on the disk', () => {
     expect(u.crash(3)).toMatchObject({ invariant: 'I4', slot: 6 });
   });
 
-  it('a later vote in the slot will do, a torn or damaged row will not', () => {
+  it('accepts a later vote in the slot, but not a torn or damaged row', () => {
     const row = { type: 'vote', ballot: ballot(5, 1), slot: 6, entry: A, commitIndex: 0 } as const;
     const sound = new Told();
     sound.vote(3, 2, 2, 6, A);
@@ -240,7 +239,7 @@ describe('I4: what has left is on the disk', () => {
     expect(torn.crash(3)).toMatchObject({ invariant: 'I4' });
   });
 
-  it('[D8] a disk lost by accident is no breach, but a word from it is', () => {
+  it('[D8] allows disk loss, but not a promise from the node afterward', () => {
     const t = new Told();
     t.tell(4, { sent: [promise(3, 1)] });
     expect(t.tell(4, { input: { kind: 'lose-disk', node: 4 } })).toBeNull();
@@ -249,8 +248,8 @@ describe('I4: what has left is on the disk', () => {
   });
 });
 
-describe('I5: what is chosen is proposed again', () => {
-  it('a higher ballot with another entry, after the choice and before it', () => {
+describe('I5: higher ballots propose the chosen entry', () => {
+  it('detects a higher ballot with a different entry, before and after the slot is chosen', () => {
     const after = new Told();
     after.choose(2, A);
     expect(after.propose(5, 2, 2, A)).toBeNull();
@@ -262,7 +261,7 @@ describe('I5: what is chosen is proposed again', () => {
     expect(before.vote(3, 1, 1, 2, A)).toMatchObject({ invariant: 'I5', slot: 2 });
   });
 
-  it('a lower ballot may still stand for something else', () => {
+  it('allows a lower ballot to propose a different entry', () => {
     const t = new Told();
     t.choose(2, A, 4, 1);
     expect(t.propose(2, 3, 2, B)).toBeNull();
@@ -270,8 +269,8 @@ describe('I5: what is chosen is proposed again', () => {
   });
 });
 
-describe('I6, I7: applied', () => {
-  it('not chosen; another entry; past a gap; twice; and from the start after a restart', () => {
+describe('I6, I7: applied entries', () => {
+  it('detects unchosen, wrong, out-of-order and repeated applies, and allows replay after a restart', () => {
     const t = new Told();
     expect(t.apply(1, 1, A)).toMatchObject({ invariant: 'I6', slot: 1 });
     const u = new Told();
@@ -285,7 +284,7 @@ describe('I6, I7: applied', () => {
     expect(u.apply(3, 1, A)).toBeNull();
   });
 
-  it('two digests after one slot', () => {
+  it('detects different digests after the same slot', () => {
     const t = new Told();
     t.choose(1, A);
     expect(t.apply(1, 1, A, 77)).toBeNull();
@@ -295,8 +294,8 @@ describe('I6, I7: applied', () => {
   });
 });
 
-describe('I8, I9: commands and answers', () => {
-  it('an effect twice, an effect withheld, an effect on one node only', () => {
+describe('I8, I9: commands and replies', () => {
+  it('detects a command that takes effect twice, never, or on only one node', () => {
     const twice = new Told();
     twice.choose(1, A);
     twice.choose(2, A);
@@ -311,7 +310,7 @@ describe('I8, I9: commands and answers', () => {
     expect(differing.apply(2, 1, A, 5, true)).toMatchObject({ invariant: 'I8', nodes: [1, 2] });
   });
 
-  it('an answer to what is not chosen, not applied, or had another result', () => {
+  it('detects a reply to a command that is not chosen, not applied, or had another result', () => {
     const t = new Told();
     expect(t.reply(1, 1)).toMatchObject({ invariant: 'I9', says: 'c1#1 is answered, and is not chosen.' });
     t.choose(1, A);
@@ -322,7 +321,7 @@ describe('I8, I9: commands and answers', () => {
     expect(t.reply(1, 2)).toMatchObject({ invariant: 'I9' });
   });
 
-  it('an answered command that a crash takes from its majority', () => {
+  it('detects an answered command that loses its majority in a crash', () => {
     const t = new Told();
     const row = (n: number): void =>
       t.world.nodes[n - 1]!.disk.rows.push({ lsn: 2, record: { type: 'vote', ballot: ballot(1, 1), slot: 1, entry: A, commitIndex: 0 } });
@@ -339,8 +338,8 @@ describe('I8, I9: commands and answers', () => {
   });
 });
 
-describe('the checks as a whole', () => {
-  it('have a title for each, count each trial, and a clone goes its own way', () => {
+describe('the combined checks', () => {
+  it('have titles, count their evaluations, and clone independently', () => {
     expect(Object.keys(CHECK_TITLES)).toEqual(Array.from({ length: 13 }, (_, i) => `I${i + 1}`));
     const t = new Told();
     t.choose(1, A);
@@ -355,7 +354,7 @@ describe('the checks as a whole', () => {
     expect(t.apply(1, 2, B)).toMatchObject({ invariant: 'I6' });
   });
 
-  it('go on from the disks of a former run, whose votes and choices count', () => {
+  it('start from the disks of an earlier run, including its votes and chosen entries', () => {
     const former = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     for (let i = 0; i < 3000; i++) former.step();
     const disks = former.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
@@ -367,7 +366,7 @@ describe('the checks as a whole', () => {
     for (let i = 0; i < 3000; i++) expect(checks.observe(world.step()!, world)).toBeNull();
   });
 
-  it('a clone in the middle of a run says what the original says', () => {
+  it('report the same violation when cloned during a run', () => {
     const { header, journal, violation } = runSeed(1, { switches: ['own-value'], maxEvents: 1500 });
     const world = makeWorld(header);
     let checks = new Checks(world);
@@ -382,7 +381,7 @@ describe('the checks as a whole', () => {
   });
 });
 
-it('a run that begins with disks knows a learned entry as chosen, also above every commit index', () => {
+it('a run that starts from disks treats a learned entry as chosen, even above every commit index', () => {
   const records: DiskRecord[] = [
     { type: 'identity', node: 1, incarnation: 1 },
     { type: 'learned', slot: 1, entry: put('x', '1'), commitIndex: 0 },

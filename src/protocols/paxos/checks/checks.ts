@@ -1,5 +1,5 @@
-// The invariants I1–I13, always on, outside the protocol: they see what leaves the nodes, what is written, what crashes, what is announced as
-// applied and what clients are told; disks, but never a node's own bookkeeping. Amortised O(1) an event; cloned at keyframes.
+// Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
+// replies and disks, but never a node's internal state. Each event costs amortized O(1). The checks are cloned at keyframes.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import type { Note } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
@@ -19,7 +19,7 @@ import { finding, noneTried, printNodes, type Finding, type Tried } from '../../
 
 export { CHECK_TITLES } from '../../../core/checks/wording.ts';
 
-/** Notes that some check looks at. */
+/** Note kinds that at least one check uses. */
 const WATCHED: ReadonlySet<Note['kind']> = new Set([
   'apply',
   'recover',
@@ -31,7 +31,7 @@ const WATCHED: ReadonlySet<Note['kind']> = new Set([
   'truncate',
 ] as const);
 
-/** All checks of one run. One owner; `clone()` goes with the world's. Made before the world's first event. */
+/** All Multi-Paxos checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
 export class Checks {
   private counts: Tried = noneTried();
   private choices: Choices;
@@ -40,9 +40,9 @@ export class Checks {
   private answers = new Answers();
   private reads = new Reads();
   private checkpoints: Checkpoints;
-  /** What the event being looked at violates. */
+  /** Violations found in the current event. */
   private found: Finding[] = [];
-  /** What the disks that the run begins with break by themselves: told at its first event. */
+  /** A violation already present on the initial disks, reported at the first event. */
   private before: Finding | null = null;
 
   constructor(world: World) {
@@ -56,12 +56,12 @@ export class Checks {
     if (world.events === 0) this.before = broken;
   }
 
-  /** How often each invariant has been tried: `{ I1: 812, … }`. */
+  /** Number of times that each invariant has been checked: `{ I1: 812, … }`. */
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
   }
 
-  /** Sees one event just executed in `world`; returns the first rule of safety that does not hold. */
+  /** Checks the event just executed in `world` and returns the first safety violation, if any. */
   observe(record: EventRecord, world: World): Violation | null {
     if (this.found.length > 0) this.found = [];
     this.report(this.before);
@@ -70,22 +70,22 @@ export class Checks {
     return this.found.length === 0 ? null : { ...this.found[0]!, event: record.number };
   }
 
-  /** All that the last event violates, in the order in which it was found. */
+  /** Returns all violations of the last event, in the order found. */
   allFound(event: EventNumber): readonly Violation[] {
     return this.found.map((f) => ({ ...f, event }));
   }
 
-  /** What the votes have made chosen in a slot, whoever knows it. */
+  /** Returns the entry that the votes have chosen in a slot, even if no node knows it yet. */
   chosen(slot: Slot): Choice | undefined {
     return this.choices.get(slot);
   }
 
-  /** The highest slot in which something is chosen. */
+  /** Returns the highest chosen slot. */
   lastChosen(): Slot {
     return this.choices.last();
   }
 
-  /** How far the node has announced that it applied since it came up; −1 where that is not known. */
+  /** Returns the applied index that the node has reported since it started, or -1 if unknown. */
   appliedBy(node: NodeId): Slot {
     return this.applied.of(node);
   }
@@ -104,7 +104,7 @@ export class Checks {
     return copy;
   }
 
-  // Crashes, then what was written, then what was announced, then what left: so each finds what it rests on.
+  // Processes crashes, writes, notes and then sent messages, because later checks depend on earlier ones.
   private look(record: EventRecord, world: World): void {
     const { number, actor, written, notes, noteActors, sent } = record;
     if (record.happening.kind === 'input') this.onInput(record, world);
@@ -117,7 +117,7 @@ export class Checks {
       if (WATCHED.has(note.kind)) this.onNote(noteActors?.[i] ?? actor, note, number, world);
     }
     for (let i = 0; i < record.worldNotes.length; i++) this.reads.onWorldNote(record.worldNotes[i]!, number);
-    let last: Message | null = null; // one message to several is one fact
+    let last: Message | null = null; // A broadcast message is checked once.
     for (let i = 0; i < sent.length; i++) {
       const flight = sent[i]!;
       if (flight.message !== last && flight.sentBy === number) this.report(this.onSend(flight, number));
@@ -178,11 +178,11 @@ export class Checks {
   }
 
   private onCheckpoint(node: NodeId, note: Extract<Note, { kind: 'checkpoint' | 'install' }>, world: World): void {
-    const digest = isWitnessIn(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: it holds no state
+    const digest = isWitnessIn(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
     this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
   }
 
-  // A quorum of members that govern no slot any more completes nothing: who leads by it can propose nowhere.
+  // Ignores a leader elected by an obsolete configuration, because it cannot propose in any slot.
   private onLead(ballot: Choice['ballot'], quorum: readonly NodeId[], event: EventNumber): void {
     const bits = quorum.reduce((b, n) => b | (1 << n), 0);
     if (this.choices.memberships().isQuorum(this.choices.chosenPrefix() + 1, bits, 'phase1')) this.reads.onLead(ballot, event);
@@ -205,7 +205,7 @@ export class Checks {
     this.applied.forget(everywhere);
   }
 
-  // I13: a leader takes a slot for chosen. The votes that have left are a quorum of the members that govern it, or it has counted others.
+  // I13: when a leader treats a slot as chosen, the sent votes must form a quorum of that slot's configuration.
   private onCounted(node: NodeId, slot: Slot): void {
     const members = this.choices.memberships();
     if (!members.changed()) return;

@@ -1,5 +1,5 @@
-// What the votes make chosen, whoever knows it: I1 (agreement), I2 (one entry per ballot and slot) and I5 (chosen stays chosen).
-// It sees what is proposed (Accept messages, and the vote rows that nodes write) and every Accepted that leaves; never what a node believes.
+// Derives the chosen entries from votes, and checks I1 (agreement), I2 (one entry per ballot and slot) and I5 (a chosen entry stays
+// chosen). It observes Accept messages, vote records and Accepted messages, never a node's internal state.
 import { Chunked } from '../../../base/chunked.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, printBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
@@ -7,7 +7,7 @@ import { printEntry, sameEntry, type Entry } from '../../common/entry.ts';
 import type { Memberships } from './memberships.ts';
 import { atEvent, finding, nodesIn, printNodes, type Finding, type Tried } from '../../../core/checks/wording.ts';
 
-/** A slot's chosen entry: the first quorum of votes in one ballot. A value. */
+/** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
 export interface Choice {
   readonly ballot: Ballot;
   readonly entry: Entry;
@@ -15,7 +15,7 @@ export interface Choice {
   readonly voters: number;
 }
 
-/** One ballot's proposal in one slot, and who voted for it (bit n: node n). Owned by the table. */
+/** One ballot's proposal in one slot, with a bitmask of its voters. Mutated only by `ChoiceTracker`. */
 interface Tally {
   readonly ballot: Ballot;
   readonly entry: Entry;
@@ -24,13 +24,13 @@ interface Tally {
   voters: number;
 }
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Choices {
   private chosen = new Chunked<Choice>();
-  /** Slots with a proposal and no choice yet, or with proposals of several ballots. */
+  /** Tallies for slots that are not chosen yet or have proposals from several ballots. */
   private open = new Map<Slot, Tally[]>();
   private members: Memberships;
-  /** Slots below which every node has a checkpoint: let go. */
+  /** Slots through this index are checkpointed on every node and have been discarded. */
   private floor: Slot = 0;
   private prefix: Slot = 0;
 
@@ -44,12 +44,12 @@ export class Choices {
     return this.prefix;
   }
 
-  /** Whether it is not known to everybody any more what the slot holds: every node has it under a durable checkpoint. */
+  /** Whether the slot was discarded because every node has it in a durable checkpoint. */
   isForgotten(slot: Slot): boolean {
     return slot <= this.floor;
   }
 
-  /** Lets go of the slots up to `index`, which every node holds under a durable checkpoint. */
+  /** Discards the slots through `index`, which every node must have in a durable checkpoint. */
   forget(index: Slot): void {
     this.chosenPrefix();
     const upTo = Math.min(index, this.prefix);
@@ -59,27 +59,26 @@ export class Choices {
     for (const slot of this.open.keys()) if (slot <= upTo) this.open.delete(slot);
   }
 
-  /** For a run that begins with disks: up to here everything is chosen, and what it was may be gone. */
+  /** Marks all slots through `index` as chosen, even if their entries are gone. Used when a run starts from existing disks. */
   assumePrefix(index: Slot): void {
     this.prefix = Math.max(this.prefix, index);
   }
 
-  /** Who the members are, as the chosen configurations say. */
+  /** Returns the membership history implied by the chosen configurations. */
   memberships(): Memberships {
     return this.members;
   }
 
-  /** What is chosen in the slot; undefined where nothing is. */
   get(slot: Slot): Choice | undefined {
     return this.chosen.get(slot);
   }
 
-  /** The highest slot in which something is chosen. */
+  /** Returns the highest chosen slot. */
   last(): Slot {
     return Math.max(this.chosen.length - 1, 0);
   }
 
-  /** I2, I5: `by` proposes the entry, or has written a vote for it. */
+  /** I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
   onProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber, tried: Tried): Finding | null {
     tried.I2!++;
     if (slot <= this.floor) return null;
@@ -90,34 +89,34 @@ export class Choices {
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
       if (order === 0) return twoEntries(slot, { ...c, by: c.ballot.node }, by, entry, event);
-      const two = this.remember(by, ballot, slot, entry, event); // I1 may still count its votes
+      const two = this.remember(by, ballot, slot, entry, event); // I1 may still need to count this proposal's votes.
       return order > 0 ? proposedElse(slot, c, by, ballot, entry, event) : two;
     }
     return this.remember(by, ballot, slot, entry, event);
   }
 
-  /** I1: an `Accepted` of node `by` leaves. Returns the choice where this vote makes the first quorum. */
+  /** I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
   onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: Tried): Finding | Choice | null {
     tried.I1!++;
     if (slot <= this.floor) return null;
     const c = this.chosen.get(slot);
     if (c !== undefined && sameBallot(c.ballot, ballot)) return null;
     const tally = this.tally(slot, ballot);
-    if (tally === undefined) return null; // a higher ballot that proposes what is chosen
+    if (tally === undefined) return null; // A higher ballot re-proposed the chosen entry.
     tally.voters |= 1 << by;
     if (!this.members.isQuorum(slot, tally.voters)) return null;
     if (c === undefined) return this.choose(slot, tally, event, tried);
     return sameEntry(c.entry, tally.entry) ? null : twoChosen(slot, c, tally, event);
   }
 
-  /** For a run that begins with disks: what their rows say is chosen, where their votes alone do not show it. */
+  /** Records a chosen entry that the initial disks prove without showing a quorum of votes. */
   assume(slot: Slot, choice: Choice): void {
     if (this.chosen.get(slot) !== undefined) return;
     this.chosen.set(slot, choice);
     if (choice.entry.type === 'configuration') this.members.onChosen(slot, choice.entry);
   }
 
-  /** The votes in a slot as far as they go, in words. */
+  /** Describes the votes cast in a slot so far. */
   votesIn(slot: Slot): string {
     const c = this.chosen.get(slot);
     if (c !== undefined) return `${printNodes(nodesIn(c.voters))} voted for ${printEntry(c.entry)} in ballot ${printBallot(c.ballot)}`;

@@ -1,5 +1,5 @@
-// A run may begin with disks that a former one left. What their rows prove is taken as known: votes, the choices that they make, and the
-// state that the chosen prefix gives. Never reads a node's memory.
+// Initializes the checks for a run that starts from the disks of an earlier run. The rows determine the votes, the chosen entries and the
+// resulting state. Node memory is never read.
 import type { Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../algorithm/effects.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -16,10 +16,10 @@ import type { Promises } from './promises.ts';
 import type { Reads } from '../../../core/checks/reads.ts';
 import { noneTried, type Finding } from '../../../core/checks/wording.ts';
 
-/** The number of what happened before the run's first event. */
+/** Event number for anything that happened before the run. */
 const BEFORE = -1;
 
-/** Gives what the votes on the disks break by themselves, if anything: no run of the protocol has left such disks. */
+/** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
 export function seedFromDisks(
   { nodes, config }: World,
   choices: Choices,
@@ -49,7 +49,7 @@ function checkpointsOn(n: SimNode): Checkpoint[] {
   return found;
 }
 
-// Under the newest checkpoint every slot is chosen. Where a log still holds it, the vote of the highest ballot has what was chosen.
+// Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
 function seedCovered(nodes: readonly SimNode[], index: Slot, choices: Choices): void {
   const best = new Map<Slot, Choice>();
   for (const n of nodes)
@@ -64,7 +64,7 @@ function seedCovered(nodes: readonly SimNode[], index: Slot, choices: Choices): 
   choices.assumePrefix(index);
 }
 
-// From the oldest base that a node starts from, slot by slot; over what no log holds any more, from checkpoint to checkpoint.
+// Replays chosen slots from the oldest state that any node starts from, skipping to the next checkpoint where no log has a slot.
 function replay(
   nodes: readonly SimNode[],
   checkpoints: readonly Checkpoint[],
@@ -98,7 +98,7 @@ function replay(
   }
 }
 
-// A vote that is synced is cast, whether its message left or not.
+// A synced vote counts, whether or not its message was sent.
 function seedVotes(n: SimNode, choices: Choices, promises: Promises): readonly Finding[] {
   const tried = noneTried();
   const broken: Finding[] = [];
@@ -115,7 +115,7 @@ function seedVotes(n: SimNode, choices: Choices, promises: Promises): readonly F
   return broken;
 }
 
-// Up to the commit index that a row carries every slot is chosen, and so is every learned one; the entry is the learned one, or else the one voted for.
+// Every learned slot is chosen, as is every slot up to a recorded commit index. A learned entry takes precedence over a vote.
 function seedChosenMarks(n: SimNode, choices: Choices): void {
   const entries = new Map<Slot, { entry: Entry; learned: boolean; ballot: { round: number; node: number } }>();
   let upTo = 0;

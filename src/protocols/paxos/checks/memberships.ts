@@ -1,4 +1,4 @@
-// Who the members are, slot by slot, as the configurations that are chosen say (M1): what a quorum is counted over, from outside the protocol.
+// Tracks each slot's members from the chosen configurations (M1), so that the checks can count quorums independently of the protocol.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import { quorumSize, type Phase, type QuorumSettings } from '../algorithm/quorums.ts';
@@ -9,7 +9,7 @@ interface Membership {
   readonly members: readonly NodeId[];
 }
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Memberships {
   private list: readonly Membership[];
   private readonly sizes: QuorumSettings;
@@ -19,19 +19,18 @@ export class Memberships {
     this.list = [{ slot: 0, from: 1, members }];
   }
 
-  /** A configuration is chosen in the slot, perhaps before an earlier one is. */
+  /** Records a chosen configuration. Configurations may be chosen out of slot order. */
   onChosen(slot: Slot, entry: Extract<Entry, { type: 'configuration' }>): void {
     if (this.list.some((m) => m.slot === slot)) return;
     this.list = [...this.list, { slot, from: slot + entry.after, members: entry.members }].sort((a, b) => a.slot - b.slot);
   }
 
-  /** For a run that begins with disks: what a checkpoint says. */
+  /** Records a configuration from a checkpoint on the initial disks. */
   assume(slot: Slot, from: Slot, members: readonly NodeId[]): void {
     if (this.list.some((m) => m.slot === slot)) return;
     this.list = [...this.list, { slot, from, members }].sort((a, b) => a.slot - b.slot);
   }
 
-  /** The members that govern the slot. */
   governing(slot: Slot): readonly NodeId[] {
     let i = this.list.length - 1;
     while (i > 0 && this.list[i]!.from > slot) i--;
@@ -45,7 +44,7 @@ export class Memberships {
     return n >= quorumSize(this.sizes, members.length, phase);
   }
 
-  /** Whether the members have ever changed. */
+  /** Whether the membership has ever changed. */
   changed(): boolean {
     return this.list.length > 1;
   }

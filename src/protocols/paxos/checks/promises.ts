@@ -1,26 +1,26 @@
-// What nodes have promised: I3 (no vote or promise below a promise that was sent), I4 (what was sent is on the disk for good), and the
-// second half of I2 (a ballot belongs to one life of one node). It sees messages as they leave, and disks; never a node's memory.
+// Checks I3 (no vote or promise below a sent promise), I4 (sent promises and votes are durable) and the second half of I2 (a node never
+// reuses a ballot after a restart). Observes sent messages and disks, never node memory.
 import { Chunked } from '../../../base/chunked.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, printBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
 import type { Disk } from '../../../core/sim/disk.ts';
 import { atEvent, codeOf, finding, printCode, type Finding, type Tried } from '../../../core/checks/wording.ts';
 
-/** What the checks know of one node's word. Owned; copied by `clone`. */
+/** The promises and votes that one node has sent. Mutable; copied by `clone`. */
 interface Word {
-  /** The highest ballot in a promise or vote that has left, and when. */
+  /** The highest ballot in a sent promise or vote, and the event that sent it. */
   ballot: Ballot;
   event: EventNumber;
   what: 'promise' | 'vote';
-  /** Per slot the code of the highest ballot in an Accepted that has left. */
+  /** For each slot, the encoded highest ballot in a sent Accepted. */
   votes: Chunked<number>;
-  /** The highest own ballot that it has used, in which life, and when. */
+  /** The highest own ballot that the node has used, with the `life` and event in which it did so. */
   used: Ballot;
   usedIn: number;
   usedAt: EventNumber;
-  /** How often it has come up. */
+  /** Number of times that the node has started. */
   life: number;
-  /** D8: its disk was lost or damaged at that event; then its identity must be silent. */
+  /** D8: the event at which the disk was lost or damaged. The node must not promise or vote afterward. */
   harmedAt: EventNumber | null;
 }
 
@@ -36,7 +36,7 @@ const noWord = (): Word => ({
   harmedAt: null,
 });
 
-/** Owned; copy with `clone()`. */
+/** Mutable; copy with `clone()`. */
 export class Promises {
   private words: Word[];
 
@@ -50,12 +50,12 @@ export class Promises {
     return copy;
   }
 
-  /** I3: a `Promise` of the ballot leaves. */
+  /** I3: checks a sent `Promise`. */
   onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: Tried): Finding | null {
     return this.give(node, ballot, 'promise', 0, event, tried);
   }
 
-  /** I3: an `Accepted` leaves. */
+  /** I3: checks a sent `Accepted`. */
   onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: Tried): Finding | null {
     const found = this.give(node, ballot, 'vote', slot, event, tried);
     if (found !== null) return found;
@@ -66,7 +66,7 @@ export class Promises {
     return null;
   }
 
-  /** I2: a `Prepare` or `Accept` of its own ballot leaves. */
+  /** I2: checks the ballot of a sent `Prepare` or `Accept`. */
   onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: Tried): Finding | null {
     tried.I2!++;
     const w = this.words[node]!;
@@ -81,23 +81,21 @@ export class Promises {
     return w.usedIn === w.life ? null : usedAgain(node, ballot, event, w);
   }
 
-  /** A new node is there. */
   onAdded(node: NodeId): void {
     while (this.words.length <= node) this.words.push(noWord());
   }
 
-  /** Its votes up to here are under a durable checkpoint. */
+  /** Discards the node's votes through `index`, which a durable checkpoint covers. */
   onTruncate(node: NodeId, index: Slot): void {
     const { votes } = this.words[node]!;
     votes.forget(Math.min(index + 1, votes.length));
   }
 
-  /** The node has come up again. */
   onRestart(node: NodeId): void {
     this.words[node]!.life++;
   }
 
-  /** D8: the node's disk is not any more what it was. */
+  /** D8: records that the node's disk was lost or damaged. */
   onHarm(node: NodeId, event: EventNumber): void {
     this.words[node]!.harmedAt ??= event;
   }
@@ -106,14 +104,16 @@ export class Promises {
     return this.words[node]!.harmedAt !== null;
   }
 
-  /** For a run that begins with disks: what a row says the node has promised, and which ballots it has used. */
+  /** Seeds a promised or used ballot from a row of the initial disks. */
   seed(node: NodeId, ballot: Ballot, what: 'promise' | 'vote'): void {
     const w = this.words[node]!;
     if (compareBallots(ballot, w.ballot) > 0) Object.assign(w, { ballot, what });
     if (ballot.node === node && compareBallots(ballot, w.used) > 0) Object.assign(w, { used: ballot, usedIn: 0 });
   }
 
-  /** I4: compares what the node has sent with what its disk holds, at a crash or restart. Linear in its log, as a restart is. */
+  /**
+   * I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
+   */
   onCrash(node: NodeId, disk: Disk, event: EventNumber, tried: Tried): Finding | null {
     const w = this.words[node]!;
     if (w.harmedAt !== null) return null;
@@ -143,7 +143,7 @@ export class Promises {
   }
 }
 
-/** What the readable rows of a disk hold: the highest promise, per slot the highest vote, as codes, and what a checkpoint covers. */
+/** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
 export function whatIsOn(disk: Disk): { readonly promised: number; readonly votes: ReadonlyMap<Slot, number>; readonly covered: Slot } {
   const votes = new Map<Slot, number>();
   let promised = 0;

@@ -1,10 +1,10 @@
-// How far the log of Multi-Paxos reaches, and whose commit index counts for the picture.
+// Computes the extent of the Multi-Paxos log for display.
 import type { Slot } from '../../../base/units.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { lastSlotOnDisk } from '../../../core/view/stored-votes.ts';
 
-/** Whose commit index the picture marks: the leader's, or else the highest of a node that is up. */
+/** Returns the node whose commit index is displayed: the leader, or else the running node with the highest commit index. */
 export function referenceNode(world: World): SimNode | null {
   let best: SimNode | null = null;
   for (const n of world.nodes) if (n.status !== 'crashed' && (best === null || outranks(n, best))) best = n;
@@ -16,7 +16,7 @@ function outranks(a: SimNode, b: SimNode): boolean {
   return leads(a) !== leads(b) ? leads(a) > leads(b) : a.node.commitIndex > b.node.commitIndex;
 }
 
-/** The highest slot that anyone has heard of. */
+/** Returns the highest slot known to any node. */
 export function lastHeard(world: World): Slot {
   return Math.max(0, ...world.nodes.map((n) => (n.status === 'crashed' ? lastSlotOnDisk(n) : heardOf(n))));
 }

@@ -1,5 +1,5 @@
-// Multi-Paxos as pictures show it (`protocol-view.ts`): a node’s card, and the log, in fact and as each node knows it.
-// Costs as much as the slots shown, never as much as the log is long.
+// Multi-Paxos implementation of `ProtocolView` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is proportional
+// to the visible slots, not to the log length.
 import type { Slot } from '../../../base/units.ts';
 import { governing, mayLead, neededOf } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
@@ -19,7 +19,7 @@ import { truthOf, type ChoicesSeen } from '../../../core/view/truth.ts';
 import { waitsFor } from '../../../core/view/waits-for.ts';
 import { ballotFrame } from '../../../core/view/words.ts';
 
-/** Gaps listed. */
+/** Maximum number of gaps listed in a frame. */
 const MAX_GAPS = 64;
 
 const votesIn = (n: SimNode, slots: readonly Slot[]): StoredVotes => storedVotes(n, slots[0]!, slots.at(-1)!);
@@ -65,7 +65,7 @@ function downMemory(n: SimNode): Memory {
 function upMemory(n: SimNode): Memory {
   const { node } = n;
   const timer = n.timers.get('election') ?? n.timers.get('candidacy');
-  // A4, W1, E8: a time-out that starts no election is not shown.
+  // A4, W1, E8: hide a timeout that cannot start an election.
   const timed =
     timer !== undefined && node.role !== 'leader' && n.status === 'up' && mayLead(node) && (node.ble === null || node.role === 'candidate');
   return {
@@ -126,13 +126,13 @@ function rowOf(n: SimNode, votes: StoredVotes, slots: readonly Slot[]): CellFram
   });
 }
 
-// What a node heard that has stopped, and could not write, leaves no gap: it has no part in the log.
+// A damaged node has stopped, so slots that it heard of but could not write are not gaps.
 const heardBy = (n: SimNode): Slot => (n.status === 'damaged' ? lastSlotOnDisk(n) : heardOf(n));
 
-/** Up to here a slot without an entry is a gap. */
+/** Returns the last slot at which a missing entry counts as a gap. */
 const gapsEnd = (n: SimNode, heard: Slot): Slot => Math.max(heard - 1, n.node.behind?.upTo ?? 0);
 
-// A node that is down knows what its disk says; its memory, and with it the state machine, is gone.
+// A crashed node has only its disk. Its memory, including the state machine, is lost.
 function downCell(n: SimNode, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): CellFrame {
   const learned = slot <= commitIndex ? n.node.log.chosen(slot) : undefined;
   if (learned !== undefined) return cell('chosen', learned, ballotFor(learned, vote));
@@ -146,10 +146,10 @@ function upCell(n: SimNode, vote: StoredVote | undefined, slot: Slot, heard: Slo
   if (chosen !== undefined)
     return cell(slot <= n.node.appliedIndex && !isWitness(n.node.settings, n.id) ? 'applied' : 'chosen', chosen, ballotFor(chosen, vote));
   if (vote !== undefined) return cell(vote.synced ? 'voted' : 'written', vote.entry, ballotFrame(vote.ballot));
-  if (slot <= n.node.appliedIndex) return FOLDED; // installed, and not cut yet
+  if (slot <= n.node.appliedIndex) return FOLDED; // Covered by an installed checkpoint but not yet truncated.
   return slot <= gapsEnd(n, heard) ? GAP : EMPTY;
 }
 
-/** The ballot of the node's own vote, where that was for the entry: one that it learned from others has none here. */
+/** Returns the ballot of the node's own vote for this entry, or null if the node only learned the entry from others. */
 const ballotFor = (entry: Entry, vote: StoredVote | undefined): CellFrame['ballot'] =>
   vote !== undefined && sameEntry(vote.entry, entry) ? ballotFrame(vote.ballot) : null;

@@ -1,4 +1,4 @@
-// What an acceptor did, in words: promises, votes, refusals (A1–A5, D2–D4).
+// Describes acceptor events: promises, votes and rejections (A1–A5, D2–D4).
 import { nameOf } from '../../../base/units.ts';
 import { printBallot, sameBallot } from '../algorithm/ballot.ts';
 import type { Note, NoteKind } from '../algorithm/effects.ts';
@@ -6,10 +6,10 @@ import type { PromiseMessage } from '../algorithm/messages.ts';
 import { topicOfType } from '../../../core/narration/say-message.ts';
 import { commandOf, entryNamed, slotsNamed, type Context, type Wording } from '../../../core/narration/wording.ts';
 
-/** All notes of one kind that an event left, in order; at least one. */
+/** All notes of one kind from an event, in order. Never empty. */
 export type Notes<K extends NoteKind> = readonly [Extract<Note, { kind: K }>, ...Extract<Note, { kind: K }>[]];
 
-/** A1, A2, D2. A candidate’s own promise is told with its candidacy. */
+/** A1, A2, D2. A candidate's own promise is described with its candidacy. */
 export function sayPromise([n]: Notes<'promise'>, c: Context): Wording | null {
   if (c.record.notes.some((x) => x.kind === 'candidate')) return null;
   const ballot = printBallot(n.ballot);
@@ -38,7 +38,7 @@ function reports(count: number, votes: PromiseMessage['votes'], c: Context): str
   return `It reports a vote in ${slotsNamed(votes.map((v) => v.slot))}.`;
 }
 
-/** A3, D3. A leader’s own vote is told with its proposal. */
+/** A3, D3. A leader's own vote is described with its proposal. */
 export function sayVote(notes: Notes<'vote'>, c: Context): Wording | null {
   const n = notes[0];
   if (c.record.notes.some((x) => x.kind === 'propose')) return null;
@@ -55,7 +55,7 @@ export function sayVote(notes: Notes<'vote'>, c: Context): Wording | null {
   };
 }
 
-/** A1, A3, A5 refuse; D4: the refusal waits for nothing. */
+/** Describes a rejection under A1, A3 or A5. It does not wait for a sync (D4). */
 export function sayRefuse([n]: Notes<'refuse'>, c: Context): Wording {
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;
@@ -134,7 +134,7 @@ function staleBallot(c: Context): string {
   return ballot === null ? 'an attempt that is over' : `${printBallot(ballot)}, an attempt that is over`;
 }
 
-// Whether the answer waits for the sync, or has left: at once where everything is synced, or where a switch turned the rule off.
+// Describes whether the reply waits for a sync or was sent immediately, because all is synced or the rule is disabled.
 function waits(c: Context, type: 'Promise' | 'Accepted'): string {
   if (c.record.held > 0) return ` Its ${type} waits for the sync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';
@@ -143,7 +143,7 @@ function waits(c: Context, type: 'Promise' | 'Accepted'): string {
     : ` Its ${type} leaves at once: all is synced.`;
 }
 
-/** The message of that type that this event sent, or left waiting at the disk. */
+/** Returns the message of this type that the event sent or held for a sync. */
 function outgoing(c: Context, type: 'Promise'): PromiseMessage | undefined {
   const held = c.record.held > 0 ? (c.world.nodes[c.record.actor - 1]?.disk.held ?? []) : [];
   const messages = [...held.flatMap((h) => h.sends.map((o) => o.message)), ...c.record.sent.map((f) => f.message)];

@@ -1,10 +1,10 @@
-// Rounds of ballot leader election, in words (E7, E8).
+// Describes rounds of ballot leader election (E7, E8).
 import { printBallot } from '../algorithm/ballot.ts';
 import type { Notes } from './say-acceptor.ts';
 import type { Context, Wording } from '../../../core/narration/wording.ts';
 
 export function sayBallotElection(notes: Notes<'ble'>, c: Context): Wording[] | null {
-  if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // the candidacy says more
+  if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // The candidacy description is more informative.
   return notes.map((n) => {
     const ballot = printBallot(n.ballot);
     const [rule, does] = (

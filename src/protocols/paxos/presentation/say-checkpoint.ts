@@ -1,4 +1,4 @@
-// Checkpoints in words: taken, written, synced, the log cut below them, handed to a node that lags (C1–C6, D6, R5).
+// Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (C1–C6, D6, R5).
 import { plural } from '../../../base/words.ts';
 import { grouped, nameOf } from '../../../base/units.ts';
 import { printBallot } from '../algorithm/ballot.ts';
@@ -9,7 +9,7 @@ import { type Context, type Wording } from '../../../core/narration/wording.ts';
 
 const about = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
-/** `312 bytes`, `4.5 KiB`. */
+/** Formats a size as `312 bytes` or `4.5 KiB`. */
 export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} bytes` : `${grouped(Math.round(bytes / 102.4) / 10)} KiB`);
 
 export function sayCheckpoint([n]: Notes<'checkpoint'>, c: Context): Wording | null {
@@ -74,7 +74,7 @@ export function sayNameCheckpoint([n]: Notes<'name-checkpoint'>): Wording {
   };
 }
 
-/** D6: and how many records go. */
+/** Describes a log truncation (D6), including the number of records removed. */
 export function sayTruncate([n]: Notes<'truncate'>, c: Context): Wording {
   const gone = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');

@@ -1,4 +1,4 @@
-// Elections and what a new leader does first, in words (E1–E4, D1, L1–L7).
+// Describes elections and a new leader's first proposals (E1–E4, D1, L1–L7).
 import { joinWords, plural } from '../../../base/words.ts';
 import type { Slot } from '../../../base/units.ts';
 import { printBallot } from '../algorithm/ballot.ts';
@@ -7,8 +7,8 @@ import type { Notes } from './say-acceptor.ts';
 import { commandOf, countsIn, entryNamed, names, slotsNamed, type Context, type Wording } from '../../../core/narration/wording.ts';
 
 export function sayCandidate([n]: Notes<'candidate'>, c: Context): Wording | null {
-  if (c.record.notes.some((x) => x.kind === 'lead')) return null; // it leads without asking: that rule is switched off
-  const after = c.record.notes.some((x) => x.kind === 'chosen'); // E4: one command is done, the next begins
+  if (c.record.notes.some((x) => x.kind === 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
+  const after = c.record.notes.some((x) => x.kind === 'chosen'); // E4: one command has finished and the next election starts.
   const rules = {
     timeout: ['E1'],
     retry: ['E2'],
@@ -29,7 +29,6 @@ export function sayCandidate([n]: Notes<'candidate'>, c: Context): Wording | nul
   };
 }
 
-/** Why an election begins. */
 export function whyCandidate(why: Notes<'candidate'>[0]['why'], c: Context): string {
   switch (why) {
     case 'timeout':
@@ -52,7 +51,7 @@ export function whyCandidate(why: Notes<'candidate'>[0]['why'], c: Context): str
 export function sayPromised([n]: Notes<'promised'>, c: Context): Wording | null {
   if (c.record.notes.some((x) => x.kind === 'lead')) return null;
   const own = n.by === c.record.actor;
-  // M4: one that comes later than the quorum is kept all the same.
+  // M4: a promise that arrives after the quorum is still recorded.
   const tally = n.count > n.needed ? 'it leads already, and keeps what is reported' : `${n.count} of the ${n.needed} that it needs`;
   return {
     weight: 50,
@@ -133,7 +132,7 @@ export function sayBackOff([n]: Notes<'back-off'>, c: Context): Wording {
   };
 }
 
-/** L3, L4: one sentence for what was adopted, one for what was filled, one for what is new. */
+/** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
 export function sayPropose(notes: Notes<'propose'>, c: Context): Wording[] {
   const of = (why: 'new' | 'adopted' | 'filled'): Notes<'propose'>[0][] => notes.filter((n) => n.why === why);
   const said: Wording[] = [];
@@ -181,7 +180,7 @@ function sayAdopted(notes: readonly Notes<'propose'>[0][], c: Context): Wording 
   };
 }
 
-// "the highest ballot reported was 2.n1, by n2 and n4"; where the slots differ in that, only the ballots are named.
+// Example: "the highest ballot reported was 2.n1, by n2 and n4". If the slots differ, only the ballots are listed.
 function highest(notes: readonly Notes<'propose'>[0][]): string {
   const of = (n: Notes<'propose'>[0]): string => `${printBallot(n.from!)}, by ${names(n.reporters!)}`;
   const all = new Set(notes.map(of));

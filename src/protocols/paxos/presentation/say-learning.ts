@@ -1,4 +1,4 @@
-// Votes counted, slots chosen and applied, requests kept and answered, recovery, in words (R1–R4, S2, L4, L6, D7, D8).
+// Describes vote counting, chosen and applied slots, queued requests and recovery (R1–R4, S2, L4, L6, D7, D8).
 import { exactSpan, joinWords, plural } from '../../../base/words.ts';
 import type { Slot } from '../../../base/units.ts';
 import { nameOf } from '../../../base/units.ts';
@@ -18,7 +18,7 @@ import {
   type Wording,
 } from '../../../core/narration/wording.ts';
 
-/** R1, D3. The vote that makes the quorum is told with the choice. */
+/** R1, D3. The vote that completes the quorum is described with the chosen slot. */
 export function sayCount([n]: Notes<'count'>, c: Context): Wording | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
@@ -75,7 +75,7 @@ function chosenText(notes: Notes<'chosen'>, c: Context, s: Subject): string {
   }
 }
 
-// R3: chosen above a slot that this node does not know to be chosen.
+// R3: describes a slot chosen above slots that this node does not know to be chosen.
 function sayGap(slot: Slot, c: Context): Wording | null {
   const node = c.world.nodes[c.record.actor - 1]?.node;
   if (node === undefined || slot <= node.commitIndex) return null;
@@ -188,7 +188,7 @@ export function sayResend([n]: Notes<'resend'>, c: Context): Wording {
 export function sayRecover(notes: Notes<'recover'>, c: Context): Wording | null {
   const n = notes[0];
   if (c.record.noteActors !== null) return sayAllRecover(notes, c);
-  if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // a new node
+  if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
   const promised = n.promised.round === 0 ? 'It had promised nothing' : `It had promised ${printBallot(n.promised)}`;
   const known = n.applied === 0 ? 'and knows no slot to be chosen' : `and knows slots up to ${n.applied} to be chosen`;
   const took = c.world.node(c.record.actor).readyAt - c.record.at;

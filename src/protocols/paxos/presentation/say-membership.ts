@@ -1,9 +1,9 @@
-// Changes of membership in words: asked for, proposed, in force, handed over (M1–M7, A4).
+// Describes the stages of a membership change (M1–M7, A4).
 import { isWitnessIn } from '../../../core/sim/quorums.ts';
 import type { Notes } from './say-acceptor.ts';
 import { names, type Context, type Wording } from '../../../core/narration/wording.ts';
 
-/** M1: the entry is applied. At a recovery there may be several: the last counts. */
+/** Describes an applied configuration entry (M1). Recovery may apply several, and only the last is described. */
 export function sayConfiguration(notes: Notes<'configuration'>, c: Context): Wording {
   const n = notes[notes.length - 1]!;
   const soon = n.from === n.slot + 1;
@@ -30,12 +30,12 @@ export function sayMembership(notes: Notes<'membership'>, c: Context): Wording[]
 
 const LANDMARKS: ReadonlySet<MembershipNote['stage']> = new Set<MembershipNote['stage']>(['removed', 'handed-over']);
 
-/** `n1 and n2 are`, `n1 is`. */
+/** Formats `n1 and n2 are` or `n1 is`. */
 const theyAre = (members: readonly number[]): string => `${names(members)} ${members.length === 1 ? 'is' : 'are'}`;
 
 type Worded = Pick<Wording, 'text' | 'rules'> & { readonly weight?: number };
 
-/** Heavier than a proposal, so that the reason comes first; `removed` follows what made it so. */
+/** Sentence for each stage. Most outweigh the proposal so that the reason comes first; `removed` comes after its cause. */
 const WORDS: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: Context) => Worded>> = {
   asked: (n, c) => ({
     text: (s) => `${s.start} is asked to make ${names(n.members)} the members. ${newcomers(c)}`,
@@ -95,7 +95,7 @@ const WORDS: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: Con
 const leadershipOf = (c: Context) => c.world.nodes[c.record.actor - 1]?.node.leadership ?? null;
 const leads = (c: Context): boolean => leadershipOf(c) !== null;
 
-// M5: those who are no members yet.
+// Describes the nodes that must catch up as learners first (M5).
 function newcomers(c: Context): string {
   const learners = leadershipOf(c)?.learners ?? [];
   if (learners.length === 0) return 'All of them are members already.';

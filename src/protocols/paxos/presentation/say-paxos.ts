@@ -1,4 +1,4 @@
-// The narrator of Multi-Paxos: which file words each kind of note, and what an event was where it has no notes.
+// The Multi-Paxos narrator: dispatches each note kind to its describer, and describes events that have no notes.
 import { joinWords, plural } from '../../../base/words.ts';
 import { nameOf } from '../../../base/units.ts';
 import type { NoteKind } from '../algorithm/effects.ts';
@@ -29,7 +29,7 @@ import { sayLease, sayRead } from './say-reads.ts';
 import { sayTransfer } from './say-transfer.ts';
 import { countsIn, names, routine, slotsNamed, type Context, type Narrator, type Wording } from '../../../core/narration/wording.ts';
 
-/** The wording of each kind of note; a kind without one does not compile. Notes of one kind are said together. */
+/** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
 const SAY: { readonly [K in NoteKind]: (notes: Notes<K>, c: Context) => Wording | readonly Wording[] | null } = {
   recover: sayRecover,
   promise: sayPromise,
@@ -67,7 +67,6 @@ const SAY: { readonly [K in NoteKind]: (notes: Notes<K>, c: Context) => Wording 
   ignore: sayIgnore,
 };
 
-/** Every kind of note that has wording. */
 export const WORDED_NOTES = Object.keys(SAY) as readonly NoteKind[];
 
 export const PAXOS_NARRATOR: Narrator<MultiPaxos> = {
@@ -137,7 +136,7 @@ function sayCatchUp(me: string, peer: string, m: Extract<Message, { type: 'Catch
   );
 }
 
-/** D2, D3: what the sync made durable, and what it let go. */
+/** Describes the records that a sync made durable and the messages that it released (D2, D3). */
 function saySync(h: Extract<Happening, { kind: 'sync' }>, c: Context): Wording {
   const { record } = c;
   const leaves = released(c);
@@ -175,7 +174,7 @@ function released(c: Context): string {
   return leave + countsNow(own, c);
 }
 
-// What is delivered to the node itself: its own promise, its votes.
+// Describes the node's own promise and votes, which count once they are synced.
 function countsNow(own: readonly Flight[], c: Context): string {
   const of = (type: Message['type']): Flight[] => own.filter((f) => f.message.type === type);
   const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && countsIn(c, m.slot));

@@ -1,4 +1,4 @@
-// Pre-votes and their answers, in words (E5).
+// Describes pre-vote requests and replies (E5).
 import { nameOf } from '../../../base/units.ts';
 import { printBallot } from '../algorithm/ballot.ts';
 import { localTime } from '../../../core/sim/clock.ts';
@@ -7,7 +7,7 @@ import { whyCandidate } from './say-election.ts';
 import type { Context, Wording } from '../../../core/narration/wording.ts';
 
 export function sayPreVote([n]: Notes<'pre-vote'>, c: Context): Wording | null {
-  if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // it has its quorum: the candidacy says more
+  if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // The pre-vote succeeded, and the candidacy description is more informative.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'notable' } as const;
   const ballot = printBallot(n.ballot);
   switch (n.stage) {

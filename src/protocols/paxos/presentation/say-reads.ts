@@ -1,4 +1,4 @@
-// Reads that do not go through the log, and the leases that some of them stand on, in words (Q2–Q5).
+// Describes reads that bypass the log, and the leases that support them (Q2–Q5).
 import { plural } from '../../../base/words.ts';
 import { formatTime, nameOf } from '../../../base/units.ts';
 import { clientOfSession, commandName } from '../../common/entry.ts';
@@ -18,10 +18,10 @@ const RULES: Readonly<Record<ReadMode, string>> = {
   stale: 'Q5',
 };
 
-/** The rule by which a read of this mode is answered. */
+/** Returns the ID of the rule that governs a read mode. */
 export const ruleOfMode = (mode: ReadMode): string => RULES[mode];
 
-/** How a read is to be answered, behind its name: ` (quorum read)`; nothing where it goes through the log. */
+/** Display names of the read modes. Empty for reads through the log. */
 export const MODE_WORDS: Readonly<Record<ReadMode, string>> = {
   log: '',
   quorum: 'quorum read',
@@ -30,7 +30,7 @@ export const MODE_WORDS: Readonly<Record<ReadMode, string>> = {
   stale: 'stale read',
 };
 
-/** One sentence a stage; a read that is confirmed and answered at once has one for both. */
+/** Returns one sentence per read stage. A read confirmed and answered in the same event gets a single sentence. */
 export function sayRead(notes: Notes<'read'>, c: Context): Wording[] {
   const of = (stage: ReadNote['stage']): ReadNote[] => notes.filter((n) => n.stage === stage);
   const answered = of('answered');
@@ -61,7 +61,7 @@ function said(notes: readonly ReadNote[], c: Context, weight: number, say: Say):
   ];
 }
 
-// `c2’s read of x`: the operation is still outstanding at its client.
+// Formats "c2's read of x". The key comes from the client's outstanding operation.
 function readName(n: ReadNote, c: Context): string {
   const session = c.world.session(n.session);
   const key = session?.sequence === n.sequence ? session.operation?.key : undefined;
@@ -100,7 +100,7 @@ const sayAnsweredRead: Say = (n, s, _c, reads) => {
   return `${s.start} answers ${reads} at once, from what it has applied, slot ${n.index}: ${behind}.`;
 };
 
-/** Q3, Q4: times are on the clock of the node that acts. */
+/** Describes a lease event (Q3, Q4). Times are on the acting node's local clock. */
 export function sayLease([n]: Notes<'lease'>, c: Context): Wording {
   const until = `${formatTime(n.until)} on its clock`;
   const base = { topics: ['read'], rules: [n.whose === 'leader' ? 'Q3' : 'Q4'] } as const;
@@ -123,7 +123,7 @@ export function sayLease([n]: Notes<'lease'>, c: Context): Wording {
   return { ...base, weight: 62, text: (s) => boundText(s, c, n, until), topics: ['read', 'phase1'], interest: 'notable' };
 }
 
-// It has acknowledged a heartbeat: it holds off other candidates, itself among them.
+// Explains that a node bound by a lease rejects all candidates, including itself.
 function boundText(s: Subject, c: Context, n: Notes<'lease'>[0], until: string): string {
   const h = c.record.happening;
   const bound = n.node;

@@ -1,4 +1,3 @@
-// Recovery told record by record: what is told is what the engine recovered, in every run that restarts anything; and the sentences of three disks.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../algorithm/ballot.ts';
 import { recordsOf } from '../../../core/sim/disk.ts';
@@ -8,7 +7,7 @@ import type { Input } from '../../../core/sim/inputs.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
 import { recoveredNodes, rowsFound, tellRecovery, type RecoveryStep } from './say-recovery.ts';
 
-/** Executes until so many events, then the inputs; returns the story of each node that came back at the last of them. */
+/** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
 function stories(config: Partial<Config>, events: number, ...inputs: Input[]): Map<number, readonly RecoveryStep[]> {
   const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...config } });
   while (world.events < events) world.step();
@@ -33,8 +32,8 @@ const restarted = (node: number): Input[] => [
   { kind: 'restart', node },
 ];
 
-describe('[D7] the story of a recovery', () => {
-  it('ends where the engine does, for every node of many worlds, with and without checkpoints, after crashes and power failures', () => {
+describe('[D7] recovery description', () => {
+  it("ends in the engine's recovered state, with and without checkpoints, after crashes and power failures", () => {
     let cut = 0;
     for (let seed = 1; seed <= 12; seed++)
       for (const checkpointEvery of [0, 4]) {
@@ -63,7 +62,7 @@ describe('[D7] the story of a recovery', () => {
     expect(cut).toBeGreaterThan(0);
   });
 
-  it('a disk without a checkpoint: promise, votes, what is known to be chosen and applied again', () => {
+  it('lists the promise, votes and reapplied slots of a disk without a checkpoint', () => {
     const steps = stories({ nodes: 3, seed: 3, clients: 1, election: 'lazy' }, 60, ...restarted(2)).get(2)!;
     expect(texts(steps)).toEqual([
       'Record 1: this is n2’s own disk.',
@@ -80,7 +79,7 @@ describe('[D7] the story of a recovery', () => {
     expect(promised).toEqual([...promised].sort((a, b) => a - b));
   });
 
-  it('a checkpoint comes first, and what it covers is let go', () => {
+  it('describes the checkpoint before the other records', () => {
     const steps = stories({ nodes: 3, seed: 5, checkpointEvery: 5, clients: 3, thinkMicros: 5_000 }, 700, ...restarted(3)).get(3)!;
     expect(steps.slice(0, 2).map((s) => s.kind)).toEqual(['identity', 'checkpoint']);
     expect(steps[1]!.text).toMatch(
@@ -88,7 +87,7 @@ describe('[D7] the story of a recovery', () => {
     );
   });
 
-  it('[D7] damage, and [D8] a lost disk: told up to there, and that the node takes no part', () => {
+  it('[D7] [D8] stops at a damaged record or lost disk, and reports that the node does not participate', () => {
     const damaged = stories(
       { nodes: 3, seed: 3 },
       200,
@@ -114,7 +113,7 @@ describe('[D7] the story of a recovery', () => {
     ]);
   });
 
-  it('a new node has not come back from anywhere', () => {
+  it('is absent for a newly added node', () => {
     expect(stories({ nodes: 3 }, 100, { kind: 'add-node' }).size).toBe(0);
   });
 });

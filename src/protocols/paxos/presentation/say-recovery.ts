@@ -1,6 +1,6 @@
-// A node's return from its disk, told record by record (D7): what each gave back, with the reason; then the slots run through the state machine
-// again; then what the node knows. The fold is the engine's own (protocols/paxos/algorithm/recovery.ts), the rows are those that it read, the rest stands in the
-// event's record and in the node just after it: nothing is told that did not happen.
+// Describes a Multi-Paxos node's recovery (D7): each disk record, then the reapplied slots, then the final state. It uses the engine's own
+// replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
+// recovery.
 import { plural } from '../../../base/words.ts';
 import { nameOf, type Lsn, type NodeId, type Slot } from '../../../base/units.ts';
 import { compareBallots, printBallot } from '../algorithm/ballot.ts';
@@ -14,46 +14,46 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { entryNamed, slotsNamed } from '../../../core/narration/wording.ts';
 
-/** What is recovered so far. */
+/** The node state recovered up to a given step. */
 export interface Recovered {
-  /** `2.n1`, or ''. */
+  /** The promised ballot, such as `2.n1`, or ''. */
   readonly promised: string;
-  /** The newest checkpoint’s last slot; 0: none. */
+  /** Last slot covered by the newest checkpoint, or 0. */
   readonly checkpoint: Slot;
-  /** Slots with a vote above it. */
+  /** Number of slots above the checkpoint that have a vote. */
   readonly votes: number;
   readonly chosenUpTo: Slot;
   readonly appliedUpTo: Slot;
 }
 
 export interface RecoveryStep {
-  /** cut, damage: a record that does not fit its checksum · covered: one that the checkpoint replaces · applied: a slot, run again · end. */
+  /** `cut` and `damage`: a record with a bad checksum. `covered`: a record superseded by the checkpoint. `applied`: a reapplied slot. */
   readonly kind: 'cut' | 'damage' | 'identity' | 'checkpoint' | 'promise' | 'vote' | 'learned' | 'covered' | 'applied' | 'end';
-  /** The record that it is about, or 0. */
+  /** LSN of the record described, or 0. */
   readonly lsn: Lsn;
   readonly text: string;
   readonly rules: readonly string[];
-  /** Just after it. */
+  /** The recovered state after this step. */
   readonly then: Recovered;
 }
 
 export const isRecovery = ({ kind }: AnyNote): boolean => kind === 'recover' || kind === 'restart';
 
-/** Nodes that came back from their disks at an event; a new node is not one. */
+/** Returns the nodes that recovered from disk in an event, excluding newly added nodes. */
 export function recoveredNodes(record: AnyRecord): readonly NodeId[] {
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
   return record.notes.flatMap((n, i) => (isRecovery(n) ? [record.noteActors?.[i] ?? record.actor] : []));
 }
 
-/** The rows that a node found when it came back. `before`: the world before the event, `record`: the event. */
+/** Returns the disk rows that a node read on restart. `before` is the world before the event `record`. */
 export function rowsFound<P extends AnyProtocol>(before: World<P>, record: AnyRecord, node: NodeId): readonly DiskRow<P>[] {
   const { rows } = before.node(node).disk;
-  const crash = record.worldNotes.find((n) => n.kind === 'crashed' && n.node === node); // a power failure: at the same event
+  const crash = record.worldNotes.find((n) => n.kind === 'crashed' && n.node === node); // A power failure crashes and restarts a node in the same event.
   const lost = new Set(crash?.kind === 'crashed' ? crash.lost : []);
   return Array.from({ length: rows.length }, (_, i) => rows.get(i)!).filter((row) => !lost.has(row.lsn));
 }
 
-/** Step by step. `rows`: as found, torn ones too; `after`: the node just after the event. */
+/** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
 export function tellRecovery(rows: readonly DiskRow<MultiPaxos>[], record: EventRecord, after: SimNode): readonly RecoveryStep[] {
   const teller = new Teller(after);
   const whole = teller.cutTail(rows);
@@ -69,7 +69,7 @@ export function tellRecovery(rows: readonly DiskRow<MultiPaxos>[], record: Event
   return teller.steps;
 }
 
-/** Used once. */
+/** Accumulates the steps of one recovery. */
 class Teller {
   readonly steps: RecoveryStep[] = [];
   private readonly fold: Replay = beginReplay();
@@ -83,7 +83,7 @@ class Teller {
     this.me = nameOf(after.id);
   }
 
-  /** The rows without the torn tail, which is told first: what the checksums say is known before anything is taken. */
+  /** Describes the torn tail and returns the rows without it. Checksums are verified before any record is replayed. */
   cutTail(rows: readonly DiskRow<MultiPaxos>[]): readonly DiskRow<MultiPaxos>[] {
     let end = rows.length;
     while (end > 0 && rows[end - 1]!.flaw === 'torn') end--;
@@ -97,7 +97,7 @@ class Teller {
     return rows.slice(0, end);
   }
 
-  /** The identity, the newest checkpoint, and the other records in their order. */
+  /** Describes the identity record, the newest checkpoint, and then the other records in order. */
   records(rows: readonly DiskRow<MultiPaxos>[]): void {
     const newest = newestCheckpoint(rows);
     const first = rows.filter((r) => r.record.type === 'identity');
@@ -119,7 +119,7 @@ class Teller {
     );
   }
 
-  /** R3: what is known to be chosen, run again in slot order. */
+  /** Describes the chosen slots being reapplied in order (R3). */
   applied(record: EventRecord): void {
     record.notes.forEach((n, i) => {
       if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== this.after.id) return;
@@ -246,7 +246,7 @@ function newestCheckpoint(rows: readonly DiskRow<MultiPaxos>[]): DiskRow<MultiPa
   return newest;
 }
 
-// The newest checkpoint was taken first: whatever lies at or below it is let go.
+// The newest checkpoint is loaded first, and supersedes older checkpoints and all slots up to its index.
 function isCovered(r: DiskRecord, { checkpoint }: Replay): boolean {
   if (checkpoint === null) return false;
   if (r.type === 'checkpoint') return true;

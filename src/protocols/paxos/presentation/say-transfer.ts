@@ -1,4 +1,4 @@
-// A leadership transfer, in words (H1–H3).
+// Describes the stages of a leadership transfer (H1–H3).
 import { nameOf } from '../../../base/units.ts';
 import type { TransferRefusal } from '../algorithm/effects.ts';
 import type { Notes } from './say-acceptor.ts';

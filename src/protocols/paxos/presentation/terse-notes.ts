@@ -1,4 +1,4 @@
-// A node's notes in a few words each, for the lines of golden scenarios.
+// Formats Multi-Paxos notes compactly for golden scenario output.
 import { assertNever } from '../../../base/assert.ts';
 import { nameOf, type NodeId, type Slot } from '../../../base/units.ts';
 import { printBallot } from '../algorithm/ballot.ts';
@@ -64,7 +64,6 @@ const LATER = ['checkpoint', 'name-checkpoint', 'truncate', 'offer', 'install', 
 type LaterNote = Extract<Note, { kind: (typeof LATER)[number] }>;
 const isLater = (n: Note): n is LaterNote => (LATER as readonly string[]).includes(n.kind);
 
-// Checkpoints, membership, reads and leases.
 function terseLaterNote(n: LaterNote): string {
   switch (n.kind) {
     case 'checkpoint':
@@ -104,7 +103,7 @@ const STAGES: Readonly<Record<Extract<Note, { kind: 'membership' }>['stage'], st
   'handed-over': 'hands over to',
 };
 
-// Times are the node's own clock.
+// Times are on the node's local clock.
 function terseLease(n: Extract<Note, { kind: 'lease' }>): string {
   const until = `until ${(n.until / 1000).toFixed(3)} on its clock`;
   if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${nameOf(n.node)} a lease`;

@@ -1,4 +1,3 @@
-// Records in a few words each, for the lines of golden scenarios. Deterministic to the last character.
 import { assertNever } from '../../../base/assert.ts';
 import { nameOf } from '../../../base/units.ts';
 import { printBallot } from '../algorithm/ballot.ts';
@@ -6,7 +5,7 @@ import { printEntry } from '../../common/entry.ts';
 import { printCheckpoint } from '../simulation/messages.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
-/** A record in a few words: `promise 1.n1`, `vote 3 1.n1 x=4`. */
+/** Formats a disk record for golden scenario output, such as `promise 1.n1` or `vote 3 1.n1 x=4`. The output is deterministic. */
 export function printRecord(r: AnyProtocol['record']): string {
   switch (r.type) {
     case 'identity':

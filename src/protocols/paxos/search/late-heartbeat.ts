@@ -1,4 +1,4 @@
-// Trouble in several steps, which random trouble alone does not come to: a heartbeat of a former leader arrives after another node has come to lead.
+// A multi-step fault that random faults do not produce: a former leader's heartbeat arrives after another node is elected.
 import type { Flight as FlightOf } from '../../../core/sim/events.ts';
 import type { Input } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
@@ -8,14 +8,14 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
 
-/** What is done after each event, until it ends. */
+/** A multi-step fault. Yields the inputs to apply after each event. */
 export type Story = Generator<readonly Input[], void>;
 
-/** Events that a story waits for one thing. */
+/** Maximum number of events to wait for a condition. */
 const PATIENCE = 400;
 
-// One node hears a leader, not its election: its promise is an old one, its lease a new one. Then a heartbeat of the leader before comes, which tries
-// to lead again.
+// A node misses an election but hears the new leader, so it has an old promise and a new lease. It then receives a delayed heartbeat from
+// the former leader, which campaigns again.
 export function* lateHeartbeat(world: AnyWorld): Story {
   const until = function* (holds: () => boolean): Generator<readonly Input[], boolean> {
     for (let i = 0; i < PATIENCE && !holds(); i++) yield [];

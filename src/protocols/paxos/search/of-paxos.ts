@@ -1,4 +1,3 @@
-// What the explorer knows of Multi-Paxos (`explorable.ts`).
 import type { Ballot } from '../algorithm/ballot.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
@@ -14,15 +13,16 @@ export const OF_PAXOS: Explorable<MultiPaxos> = {
   keepsAlive: (m) => m.type === 'Heartbeat' || m.type === 'HeartbeatAck',
 };
 
-/** The ballot that the message answers in; null: it is no such answer. */
+/** Returns the ballot that the message replies to, or null if it is not such a reply. */
 function answered(m: Message): Ballot | null {
   if (m.type === 'Promise' || m.type === 'Accepted' || m.type === 'HeartbeatAck') return m.ballot;
   return m.type === 'Reject' ? m.refused : null;
 }
 
 /**
- * Whether an answer that changes nothing at the node now never will. The node must not come to use the ballot again, not even after a crash: each
- * of its ballots is above every round that it has met, or, when it has crashed, that is on its disk (D1, E1). In the ballot that it uses, a promise or a vote counts once (L1, L5, R1).
+ * Whether a reply that has no effect on the node now can never have one later. This requires that the node never uses the ballot again,
+ * even after a crash: each new ballot exceeds every round that the node has seen or, after a crash, every round on its disk (D1, E1). In
+ * the node's current ballot, a promise or vote counts only once (L1, L5, R1).
  */
 function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
   const ballot = answered(m);
@@ -33,8 +33,8 @@ function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean)
 }
 
 /**
- * Whether anything can still depend on who has acknowledged a heartbeat: a lease, a read around the log, a change of members (Q2, Q3, M5, M6), or a
- * timer. The explorer begins none of the first three.
+ * Whether heartbeat acknowledgments can still affect behavior, through a lease, a read that bypasses the log, a membership change (Q2, Q3,
+ * M5, M6) or a timer. The explorer never starts any of the first three.
  */
 function acksMatter({ header, sessions, nodes }: World, bounds: Bounds): boolean {
   const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;

@@ -1,5 +1,5 @@
-// The variants of Multi-Paxos in the search: ballot leader election, flexible quorums, thrifty leaders, witnesses and leadership transfers.
-// They are drawn from a stream of their own, and only in some seeds: every other seed is plain Multi-Paxos, whatever is added here.
+// Multi-Paxos variants in the search: ballot leader election, flexible quorums, thrifty leaders, witnesses and leadership transfers. They
+// use a separate random stream and only some seeds, so adding a variant does not change the other seeds.
 import { below, chance, makeStream, pick, type Stream } from '../../../base/prng.ts';
 import type { Config } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
@@ -8,11 +8,11 @@ import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { Chaos } from '../../../core/search/chaos.ts';
 
-/** Every fifth seed above 100, with all rules on. */
+/** True for every fifth Multi-Paxos seed above 100, if all rules are enabled. */
 export const hasVariants = ({ seed, protocol, switches }: Config): boolean =>
   protocol === 'multi-paxos' && switches.length === 0 && seed > 100 && seed % 5 === 0;
 
-/** One seed's variants. One owner; used up as the run goes. */
+/** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */
 export class Variants {
   readonly config: Partial<Config>;
   private readonly chaos: Chaos;
@@ -31,13 +31,13 @@ export class Variants {
       thrifty: chance(s, 400_000),
       preferredLeader: chance(s, 300_000) ? 1 + below(s, nodes) : 0,
     };
-    // A lost disk may be the only one with the state, or one that every quorum needs.
+    // With witnesses or flexible quorums, a lost disk may hold the only copy of the state or be needed by every quorum.
     this.chaos = new Chaos(seed, [], quorum2 > 0 || witnesses > 0 ? ['lose-disk', 'damage'] : []);
     this.actPpm = pick(s, [0, 5_000, 20_000]);
     this.stream = s;
   }
 
-  /** The faults after an event, and what an operator does; usually nothing. */
+  /** Returns the faults and operator actions to apply after an event. Usually empty. */
   after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly Input[] {
     return [...this.chaos.after(record, world), ...this.operate(world)];
   }

@@ -1,4 +1,3 @@
-// The rows of Multi-Paxos in the table of message types.
 import { nameOf } from '../../../base/units.ts';
 import { formatSpan, listNodes, membersText, plural } from '../../../base/words.ts';
 import { printBallot } from '../algorithm/ballot.ts';
@@ -62,7 +61,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     },
     fields: (m) => promiseFields(m),
   },
-  // It refuses an Accept or a heartbeat as well; what it answers is not in it.
+  // Reject can also answer an Accept or a heartbeat. The message does not record which type it answers.
   Reject: {
     kind: 'phase1',
     answers: true,
@@ -274,7 +273,7 @@ function promiseFields(m: PromiseMessage): MessageFields {
   ];
 }
 
-// C2: what it holds.
+// Inspector fields for the contents of a checkpoint (C2).
 function checkpointFields(c: Checkpoint): MessageFields {
   const keys = c.state.items.filter(([, value]) => value !== null).length;
   return [
@@ -286,7 +285,7 @@ function checkpointFields(c: Checkpoint): MessageFields {
   ];
 }
 
-/** `50 (340 bytes)`, with the members where they are not those that the cluster began with. */
+/** Formats a checkpoint as `50 (340 bytes)`, followed by the members if they differ from the initial ones. */
 export function printCheckpoint(c: Checkpoint): string {
   const members = c.configurations.map((k) => (k.slot === 0 ? '' : ` {${k.members.map(nameOf).join(' ')}} from ${k.from}`)).join('');
   return `${c.index} (${c.bytes} bytes)${members}`;

@@ -1,4 +1,4 @@
-// Multi-Paxos as the simulator runs it (`protocol.ts`). Its rules are in `paxos/`.
+// Adapts the Multi-Paxos implementation in `paxos/` to the simulator's `Protocol` interface.
 import { mix, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import { newestConfiguration, type Configuration } from '../algorithm/configuration.ts';
@@ -12,7 +12,7 @@ import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { messageBytes, recordBytes } from '../../../core/sim/sizes.ts';
 
-/** Its types. */
+/** The node, message, note, record and timer types of Multi-Paxos. */
 export interface MultiPaxos {
   readonly node: Node;
   readonly message: Message;
@@ -21,7 +21,7 @@ export interface MultiPaxos {
   readonly timer: TimerName;
 }
 
-/** A class, so that a world can be kept as text: functions cannot. */
+/** Multi-Paxos implementation of `Protocol`. It is a class because worlds are serialized, and plain functions cannot be. */
 export class MultiPaxosRules implements Protocol<MultiPaxos> {
   readonly name = 'multi-paxos';
 
@@ -68,7 +68,7 @@ export class MultiPaxosRules implements Protocol<MultiPaxos> {
     return record.type === 'checkpoint' ? record.checkpoint.index : 0;
   }
 
-  // Votes and learned entries up to the index, older promises and checkpoints: the new one carries the promise.
+  // A checkpoint supersedes votes and learned entries up to its index, older checkpoints, and promises (it includes the promise).
   isCovered(record: DiskRecord, index: Slot): boolean {
     return record.type === 'vote' || record.type === 'learned' ? record.slot <= index : record.type !== 'identity';
   }

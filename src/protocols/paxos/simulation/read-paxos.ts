@@ -1,4 +1,3 @@
-// A node of Multi-Paxos, read from outside (`reader.ts`).
 import { sameBallot } from '../algorithm/ballot.ts';
 import { governing, isMember } from '../algorithm/configuration.ts';
 import { leaseUntil } from '../algorithm/leases.ts';
@@ -6,7 +5,7 @@ import type { Node } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
 import type { Membership, Reader } from '../../../core/sim/reader.ts';
 
-/** What the node is, by its own account (M5, A4). */
+/** Returns the node's membership status according to its own state (M5, A4). */
 export function membershipOf(node: Node): Membership {
   if (isMember(node)) return 'member';
   return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
@@ -23,7 +22,7 @@ export const PAXOS_READER: Reader<MultiPaxos> = {
   members: (node) => governing(node, node.commitIndex + 1).members,
   membership: membershipOf,
   checkpoint: (node) => node.checkpoint,
-  // Q3, Q4.
+  // Leader lease (Q3) or follower lease (Q4).
   leaseUntil(node, now) {
     if (node.leadership !== null) return leaseUntil(node, node.leadership, now);
     return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;

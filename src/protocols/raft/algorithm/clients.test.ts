@@ -1,4 +1,4 @@
-// Snapshots, and what clients are told: requests once, reads around the log.
+// Tests snapshots, request deduplication and reads that bypass the log.
 import { describe, expect, it } from 'vitest';
 import type { ReadMode } from '../../paxos/algorithm/messages.ts';
 import type { RaftMessage } from './messages.ts';
@@ -13,7 +13,7 @@ const request = (op: 'put' | 'get', mode: ReadMode = 'log', sequence = 1): RaftM
   mode,
 });
 
-/** Leads, with its first entry committed. */
+/** Returns a leader whose first entry is committed. */
 function leader(change: Change = {}): Server {
   const s = up(1, change);
   elect(s);
@@ -22,7 +22,7 @@ function leader(change: Change = {}): Server {
   return s;
 }
 
-/** A server that has applied three entries, and has a snapshot of them on disk. */
+/** Returns a server that has applied three entries and saved a snapshot of them. */
 function compacted(change: Change = {}): Server {
   const s = up(2, { checkpointEvery: 3, ...change }, recordsOf(2, 1, 1, 1, 1, 1));
   say(s, 1, append(1, 4, 1, [], 3));
@@ -31,7 +31,7 @@ function compacted(change: Change = {}): Server {
 }
 
 describe('a snapshot', () => {
-  it('[RS1] takes the place of the log up to its index once it is on disk; the server comes back from it', () => {
+  it('[RS1] replaces the log prefix once it is on disk, and is used for recovery', () => {
     const s = up(2, { checkpointEvery: 3 }, recordsOf(2, 1, 1, 1, 1, 1));
     expect(notes(say(s, 1, append(1, 4, 1, [], 3)), 'checkpoint')[0]).toMatchObject({ index: 3, stage: 'begun' });
     const out = fire(s, 'checkpoint');
@@ -42,7 +42,7 @@ describe('a snapshot', () => {
     expect([again.appliedIndex, again.log.floor, again.log.last(), again.machine.digest()]).toEqual([3, 3, 4, s.machine.digest()]);
   });
 
-  it('[RS2] goes to a follower whose next entry is cut; it keeps what agrees with it, and discards a log that does not', () => {
+  it('[RS2] is sent to a follower that needs a truncated entry; the follower keeps a matching log and discards a conflicting log', () => {
     const s = compacted({ members: [1, 2, 3] });
     elect(s, [3]);
     const refused = { prevIndex: 4, hint: 1, hintTerm: 1 };
@@ -60,14 +60,14 @@ describe('a snapshot', () => {
 });
 
 describe('a request', () => {
-  it('[RQ1] is taken by the leader; others name it', () => {
+  it('[RQ1] is redirected to the leader by other servers', () => {
     const s = up(2);
     expect(sends(say(s, 102, request('put')), 'Redirect')[0]!.message.leader).toBe(0);
     say(s, 1, append(1, 0, 0));
     expect(sends(say(s, 102, request('put')), 'Redirect')[0]!.message.leader).toBe(1);
   });
 
-  it('[RQ2] takes effect once, and gets the same answer again', () => {
+  it('[RQ2] takes effect once and gets the same reply when retried', () => {
     const s = leader();
     say(s, 102, request('put'));
     expect(notes(say(s, 102, request('put')), 'known')).toHaveLength(1);
@@ -79,8 +79,8 @@ describe('a request', () => {
   });
 });
 
-describe('a read around the log', () => {
-  it('[RR1] is answered when a majority has answered a heartbeat sent after it came', () => {
+describe('a read that bypasses the log', () => {
+  it('[RR1] is served once a majority acknowledges a heartbeat sent after it arrived', () => {
     const s = leader();
     const out = say(s, 102, request('get', 'quorum'));
     const { round } = sends(out, 'AppendEntries')[0]!.message;
@@ -89,7 +89,7 @@ describe('a read around the log', () => {
     expect(sends(say(s, 2, has(s, 0, round)), 'Reply')[0]!.message.mode).toBe('quorum');
   });
 
-  it('[RR1] waits for an entry of the leader’s own term: before, it does not know what is committed', () => {
+  it('[RR1] waits until the leader has committed an entry of its own term', () => {
     const s = up(1, {}, recordsOf(1, 1, 1));
     elect(s);
     const { round } = sends(say(s, 102, request('get', 'quorum')), 'AppendEntries')[0]!.message;
@@ -98,7 +98,7 @@ describe('a read around the log', () => {
     expect(sends(say(s, 2, has(s, 2, round)), 'Reply')).toHaveLength(1);
   });
 
-  it('[RR2] needs no messages under a lease; whoever has answered votes for nobody meanwhile, nor after a restart', () => {
+  it('[RR2] needs no messages under a lease, and a follower grants no vote during the lease or just after a restart', () => {
     const s = leader({ leaseMicros: 100_000, driftBoundPpm: 100_000 });
     say(s, 2, has(s, 1));
     expect(sends(say(s, 102, request('get', 'leader-lease'), 89_999), 'Reply')).toHaveLength(1);
@@ -111,7 +111,7 @@ describe('a read around the log', () => {
     expect([votes(259_999), votes(260_000)]).toEqual([false, true]);
   });
 
-  it('[RR3] that may be stale is answered by any server, with how far it is behind', () => {
+  it('[RR3] in stale mode is served by any server and reports its lag', () => {
     const s = up(2);
     say(s, 1, append(1, 0, 0, logOf(1, 1), 1));
     expect(sends(say(s, 102, request('get', 'stale')), 'Reply')[0]!.message).toMatchObject({ behind: 1, result: { value: '1.1' } });

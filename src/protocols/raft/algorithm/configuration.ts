@@ -1,16 +1,16 @@
-// Who the members are, and what a majority of them is (RM1, RM3). Values.
+// Immutable Raft configurations and majority calculations (RM1, RM3).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { countMembers } from '../../paxos/algorithm/configuration.ts';
 
 export interface RaftConfiguration {
-  /** The entry that holds it; 0 for the one that the cluster began with. */
+  /** Log index of the configuration entry; 0 for the initial configuration. */
   readonly index: Slot;
   readonly members: readonly NodeId[];
   /** RM3: in a joint configuration, the members before the change. Otherwise null. */
   readonly old: readonly NodeId[] | null;
 }
 
-/** Everybody whose vote counts, once. */
+/** Returns all voters, including both sides of a joint configuration, without duplicates. */
 export const votersOf = ({ members, old }: RaftConfiguration): readonly NodeId[] =>
   old === null ? members : [...new Set([...old, ...members])].sort((a, b) => a - b);
 
@@ -18,13 +18,13 @@ export const isVoter = (c: RaftConfiguration, id: NodeId): boolean => c.members.
 
 const majorityOf = (members: readonly NodeId[]): number => (members.length >> 1) + 1;
 
-/** How many members have their bit set, and how many it takes. In a joint configuration: of the side that lacks more. */
+/** Returns the votes received and required. For a joint configuration, reports the side that is further from a majority. */
 export function countVotes({ members, old }: RaftConfiguration, bits: number): { readonly count: number; readonly needed: number } {
   const lacks = (side: readonly NodeId[]): number => majorityOf(side) - countMembers(side, bits);
   const side = old !== null && lacks(old) > lacks(members) ? old : members;
   return { count: countMembers(side, bits), needed: majorityOf(side) };
 }
 
-/** The highest value that a majority of these members has reached, by what each has. */
+/** Returns the highest value that a majority of the members has reached. */
 export const majorityValue = (members: readonly NodeId[], of: (member: NodeId) => number): number =>
   members.map(of).sort((a, b) => b - a)[majorityOf(members) - 1]!;

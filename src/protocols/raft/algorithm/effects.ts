@@ -1,4 +1,4 @@
-// What a server is told, and what it wants done in return. The server itself touches nothing: `step` is pure.
+// The inputs of a Raft server and the effects that it returns. The caller executes the effects.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { NodeInput, Note as PaxosNote } from '../../paxos/algorithm/effects.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -13,7 +13,7 @@ export type RaftInput =
   | { readonly kind: 'message'; readonly from: Address; readonly message: RaftMessage }
   | { readonly kind: 'timer'; readonly timer: RaftTimer };
 
-/** Each means what it means in Multi-Paxos (`protocols/paxos/algorithm/effects.ts`). */
+/** Each effect has the same meaning as in Multi-Paxos (`protocols/paxos/algorithm/effects.ts`). */
 export type RaftEffect =
   | { readonly kind: 'send'; readonly to: Address; readonly message: RaftMessage }
   | { readonly kind: 'write'; readonly record: RaftRecord | null; readonly then: readonly RaftOutgoing[] }
@@ -22,31 +22,34 @@ export type RaftEffect =
   | { readonly kind: 'busy'; readonly micros: Micros }
   | RaftNote;
 
-/** Applied entries, snapshots and requests are told as in Multi-Paxos. */
+/** Notes shared with Multi-Paxos, for applied entries, snapshots and requests. */
 type Shared = Extract<PaxosNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' | 'queue' | 'known' }>;
 
 export type ChangeStage =
   | 'asked'
-  /** RM4: another change or a transfer is under way, or these are the members already. */
+  /** RM4: another change or a transfer is in progress, or the membership would not change. */
   | 'refused'
-  /** RM6: the new servers have the log. */
+  /** RM6: the new servers have caught up. */
   | 'caught-up'
-  /** RM6: given up on request; or not, since no change waits; or given up since a new server is too slow or the leader resigns. */
+  /**
+   * RM6: `cancelled` on request, `not-cancelled` if no change was pending, and `aborted` if a new server is too slow or the leader steps
+   * down.
+   */
   | 'cancelled'
   | 'not-cancelled'
   | 'aborted'
   /** The new configuration is committed. */
   | 'done'
-  /** RM8: this server learns that it is not among the members. */
+  /** RM8: this server learned that it was removed. */
   | 'removed';
 
-/** What took effect in the server's memory at this event: for event lists and checks. */
+/** Describes an in-memory state change of a server, for event lists and invariant checks. */
 export type RaftNote =
   | Shared
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
-  /** RE1: asks for votes; `pre`: asks whether it would get them. */
+  /** RE1: the server requested votes, or pre-votes if `pre` is set. */
   | { readonly kind: 'start-election'; readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer' }
-  /** RE3, RE4, RE6: what it answers a candidate, and why not. */
+  /** RE3, RE4, RE6: the server's reply to a candidate, with the reason. */
   | {
       readonly kind: 'ballot';
       readonly term: number;
@@ -55,7 +58,7 @@ export type RaftNote =
       readonly granted: boolean;
       readonly why: 'granted' | 'old-term' | 'voted' | 'log-behind' | 'hears-leader' | 'not-member';
     }
-  /** A vote counted by the candidate. */
+  /** The candidate counted a vote. */
   | {
       readonly kind: 'voted';
       readonly term: number;
@@ -67,7 +70,7 @@ export type RaftNote =
   | { readonly kind: 'lead'; readonly term: number; readonly quorum: readonly NodeId[] }
   | { readonly kind: 'resign'; readonly term: number; readonly why: 'higher-term' | 'no-quorum' | 'removed' }
   | { readonly kind: 'hear'; readonly leader: NodeId; readonly term: number }
-  /** RL1, RL3: an entry is in its log. `removed`: entries of other leaders that gave way to it. */
+  /** RL1, RL3: an entry was appended. `removed` counts the conflicting entries that it replaced. */
   | {
       readonly kind: 'append';
       readonly index: Slot;
@@ -76,26 +79,29 @@ export type RaftNote =
       readonly why: 'new' | 'first' | 'copied';
       readonly removed: number;
     }
-  /** RL3: refuses entries, since the one before them is missing or another. */
+  /** RL3: the server rejected entries because the preceding entry is missing or has another term. */
   | { readonly kind: 'mismatch'; readonly prevIndex: Slot; readonly hint: Slot }
-  /** RL4: the leader goes back in a server's log. */
+  /** RL4: the leader moved a follower's next index back. */
   | { readonly kind: 'back-up'; readonly to: NodeId; readonly next: Slot }
   | { readonly kind: 'resend'; readonly to: NodeId; readonly from: Slot }
-  /** RC1, RC3: everything up to the index is committed. */
+  /** RC1, RC3: all entries through `index` are committed. */
   | { readonly kind: 'commit'; readonly index: Slot; readonly how: 'majority' | 'told' }
   | { readonly kind: 'install'; readonly index: Slot; readonly digest: number; readonly from: NodeId }
-  /** RM1: the latest configuration in its log is another now. `reverted`: the entry of the one before was replaced. */
+  /** RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
   | ({ readonly kind: 'use-configuration'; readonly reverted: boolean } & RaftConfiguration)
-  /** RM2–RM8: where a change to these members stands. */
+  /** RM2–RM8: progress of a membership change. */
   | { readonly kind: 'change'; readonly stage: ChangeStage; readonly members: readonly NodeId[] }
-  /** RT1–RT4: where a transfer of leadership stands. `sent`: TimeoutNow leaves. `refused`: `to` is no other member, or the leader is busy. */
+  /**
+   * RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another member or
+   * the leader is busy.
+   */
   | {
       readonly kind: 'hand-over';
       readonly stage: 'begun' | 'sent' | 'timed-out' | 'refused';
       readonly to: NodeId;
       readonly why: 'asked' | 'preferred' | 'removed';
     }
-  /** RR1–RR3: a read that does not go through the log. */
+  /** RR1–RR3: progress of a read that bypasses the log. */
   | {
       readonly kind: 'read';
       readonly session: number;

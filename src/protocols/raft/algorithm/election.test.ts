@@ -1,4 +1,3 @@
-// Who starts an election, who gets a vote, and how a leader comes and goes.
 import { describe, expect, it } from 'vitest';
 import type { RaftMessage } from './messages.ts';
 import { append, elect, fire, has, notes, recordsOf, say, sends, T, up, waits, writes } from './testing.ts';
@@ -12,7 +11,7 @@ const ask = (term: number, lastIndex = 0, lastTerm = 0, pre = false): RaftMessag
 });
 
 describe('a candidate', () => {
-  it('[RE1] [RP1] begins the next term; its own vote, and what it asks of others, wait for the disk', () => {
+  it('[RE1] [RP1] starts the next term and holds its own vote and its vote requests until the sync', () => {
     const s = up(1);
     const out = fire(s, 'election');
     expect(writes(out)).toEqual([{ type: 'term', term: 1, votedFor: 1 }]);
@@ -23,13 +22,13 @@ describe('a candidate', () => {
     expect(s.term).toBe(2);
   });
 
-  it('[RE2] asks those again that have not voted for it', () => {
+  it('[RE2] resends its request to servers that have not voted for it', () => {
     const s = up(1, { members: [1, 2, 3, 4, 5] });
     elect(s, [2]);
     expect(sends(fire(s, 'resend'), 'RequestVote').map((o) => o.to)).toEqual([3, 4, 5]);
   });
 
-  it('[RE5] leads with a majority, its own vote counted, and not before', () => {
+  it('[RE5] becomes leader only with a majority, counting its own vote', () => {
     const s = up(1, { members: [1, 2, 3, 4, 5] });
     elect(s, [2, 2]);
     expect(s.role).toBe('candidate');
@@ -39,7 +38,7 @@ describe('a candidate', () => {
 });
 
 describe('a voter', () => {
-  it('[RE3] votes once in a term, and says so when its vote is on disk', () => {
+  it('[RE3] votes once per term and replies after the vote is synced', () => {
     const s = up(3);
     const out = say(s, 1, ask(1));
     expect(waits(out, 'Vote')).toEqual([{ to: 1, message: { type: 'Vote', term: 1, election: 1, pre: false, granted: true } }]);
@@ -50,15 +49,15 @@ describe('a voter', () => {
     expect(sends(say(s, 1, ask(1)), 'Vote')[0]!.message).toMatchObject({ granted: false, term: 2 });
   });
 
-  it('[RE4] refuses a candidate whose log is behind its own', () => {
+  it('[RE4] rejects a candidate whose log is behind its own', () => {
     const s = (): ReturnType<typeof up> => up(3, {}, recordsOf(3, 2, 1, 1, 2));
     const why = (lastIndex: number, lastTerm: number): string => notes(say(s(), 1, ask(3, lastIndex, lastTerm)), 'ballot')[0]!.why;
     expect([why(9, 1), why(2, 2), why(3, 2), why(1, 3)]).toEqual(['log-behind', 'log-behind', 'granted', 'granted']);
   });
 });
 
-describe('elections that nobody needs', () => {
-  it('[RE6] begin with a question that changes nothing, and need a yes from a majority', () => {
+describe('disruptive elections', () => {
+  it('[RE6] start with a pre-vote that changes no state and needs a majority', () => {
     const s = up(1, { preVote: true });
     const out = fire(s, 'election');
     expect([s.term, s.role, writes(out)]).toEqual([0, 'follower', []]);
@@ -72,7 +71,7 @@ describe('elections that nobody needs', () => {
     expect([s.term, s.role]).toEqual([1, 'candidate']);
   });
 
-  it('[RE8] get no vote from whoever hears a leader, nor from the leader, and move no term', () => {
+  it('[RE8] get no vote from the leader or its followers, and do not change their term', () => {
     const s = up(2, { checkQuorum: true });
     say(s, 3, append(1, 0, 0), 1000);
     expect(notes(say(s, 1, ask(9), T), 'ballot')[0]!.why).toBe('hears-leader');
@@ -86,14 +85,14 @@ describe('elections that nobody needs', () => {
 });
 
 describe('a leader', () => {
-  it('[RE3] is a follower as soon as it hears of a higher term', () => {
+  it('[RE3] steps down on seeing a higher term', () => {
     const s = up(1);
     elect(s);
     say(s, 3, { ...has(s, 0), term: 5 } as RaftMessage);
     expect([s.role, s.term, s.votedFor]).toEqual(['follower', 5, 0]);
   });
 
-  it('[RE7] resigns when no majority has answered for a time-out', () => {
+  it('[RE7] steps down after a timeout without replies from a majority', () => {
     const s = up(1, { checkQuorum: true });
     elect(s);
     say(s, 2, has(s, 0), 10_000);
@@ -104,7 +103,7 @@ describe('a leader', () => {
 });
 
 describe('a disk', () => {
-  it('[RP1] gives back term, vote and log, also where a later entry took the place of others', () => {
+  it('[RP1] restores the term, vote and log, including overwritten entries', () => {
     const s = up(2, {}, [
       ...recordsOf(2, 3, 1, 1, 2),
       { type: 'term', term: 4, votedFor: 3 },
@@ -114,7 +113,7 @@ describe('a disk', () => {
     expect(notes(say(s, 1, ask(4, 9, 9)), 'ballot')[0]!.why).toBe('voted');
   });
 
-  it('[RP2] that is not its own, or was emptied, keeps a server out', () => {
+  it('[RP2] that is wiped or belongs to another server stops the server from participating', () => {
     for (const records of [[], recordsOf(1, 5, 1)]) {
       const s = up(2, {}, records);
       expect(s.damage).not.toBeNull();

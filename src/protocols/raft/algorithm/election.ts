@@ -1,4 +1,4 @@
-// Elections (RE1–RE9): who starts one and when, who gets a vote, and how a server comes to lead or gives up.
+// Raft elections (RE1–RE9): starting an election, voting, becoming leader and stepping down.
 import type { Address, Micros } from '../../../base/units.ts';
 import { bitOf } from '../../paxos/algorithm/configuration.ts';
 import { NOOP } from '../../common/entry.ts';
@@ -12,13 +12,13 @@ import { isSettled, makeFollower, mayCampaign, othersOf, type Server } from './s
 
 type Why = NonNullable<Server['candidacy']>['why'];
 
-/** RE1: drawn from [T, 2T). */
+/** RE1: the timeout is drawn from [T, 2T). */
 export function resetElectionTimer(s: Server, out: RaftEffect[]): void {
   const T = s.settings.electionTimeoutMicros;
   if (s.role !== 'leader' && mayCampaign(s)) out.push({ kind: 'timer', timer: 'election', min: T, max: 2 * T - 1 });
 }
 
-/** RE1, RE6: nothing heard of a leader for a time-out, or no majority in time. */
+/** RE1, RE6: starts an election or pre-vote, normally because the leader was silent or the last election timed out. */
 export function startElection(s: Server, pre: boolean, why: Why, now: Micros, out: RaftEffect[]): void {
   resetElectionTimer(s, out);
   if (s.role === 'leader' || !mayCampaign(s) || (isLeased(s, now) && why !== 'transfer')) return;
@@ -37,7 +37,7 @@ export function startElection(s: Server, pre: boolean, why: Why, now: Micros, ou
   s.role = 'candidate';
   s.term = term;
   s.votedFor = s.id;
-  // RP1: its own vote counts, and the others are asked, when term and vote are safe.
+  // RP1: the candidate counts its own vote and sends requests only after the term and vote are synced.
   const mine = { type: 'Vote', term, election: term, pre: false, granted: true } as const;
   const asked = othersOf(s).map((to) => ({ to, message: requestOf(s) }));
   out.push({ kind: 'write', record: termRecord(s), then: [{ to: s.id, message: mine }, ...asked] });
@@ -57,17 +57,17 @@ const requestOf = (s: Server): RequestVote => {
   };
 };
 
-/** RE2: asks those again that have not voted for it. */
+/** RE2: requests votes from the servers that have not voted for this candidate. */
 export function askForVotes(s: Server, out: RaftEffect[]): void {
   for (const to of othersOf(s)) if ((s.candidacy!.votes & bitOf(to)) === 0) out.push({ kind: 'send', to, message: requestOf(s) });
 }
 
-/** RE3, RE4, RE6–RE8. */
+/** Decides on a vote or pre-vote request (RE3, RE4, RE6–RE8). */
 export function onRequestVote(s: Server, from: Address, m: RequestVote, now: Micros, out: RaftEffect[]): void {
   const { term, pre } = m;
-  // RE9, RT2: a forced election is meant to replace a live leader. Only in a transfer is the lease given up.
+  // RE9, RT2: a forced election is meant to replace a live leader, but only a transfer overrides the lease.
   const uninvited = m.forced === undefined;
-  // RM8: a later leader may have made it a member.
+  // RM8: a leader in a later term may have added the candidate.
   const outsider = !isVoter(s.log.configuration(), from) && m.lastTerm <= s.term;
   if (uninvited && outsider && hasLeader(s, now)) return refuseOutsider(s, from, m, out);
   const hears = uninvited ? hearsLeader(s, pre, now) : m.forced === 'asked' && isLeased(s, now);
@@ -85,7 +85,7 @@ export function onRequestVote(s: Server, from: Address, m: RequestVote, now: Mic
   out.push({ kind: 'write', record: termRecord(s), then: [{ to: from, message: answer() }] });
 }
 
-// RM8: its term is not taken over. The leader tells it that it is removed, so that it stops asking.
+// RM8: rejects a non-member without adopting its term. A leader also reports the removal, so that the candidate stops campaigning.
 function refuseOutsider(s: Server, from: Address, { term, pre }: RequestVote, out: RaftEffect[]): void {
   const knows = s.leadership !== null && isSettled(s, s.leadership);
   const removed = { index: s.commitIndex, members: s.log.configuration().members };
@@ -97,7 +97,7 @@ function refuseOutsider(s: Server, from: Address, { term, pre }: RequestVote, ou
   });
 }
 
-// RM8: it believes the leader, unless its own log has a later configuration.
+// RM8: accepts the leader's removal notice, unless this server's log has a later configuration.
 function onRemoved(s: Server, { index, members }: NonNullable<Vote['removed']>, out: RaftEffect[]): void {
   if (s.candidacy === null || s.log.configuration().index > index) return;
   s.removedAt = index;
@@ -112,11 +112,11 @@ function refusal(s: Server, from: Address, m: RequestVote): Extract<RaftEffect, 
   return behind && !s.settings.broken.has('any-log') ? 'log-behind' : 'granted';
 }
 
-// RR2: a lease that it granted by answering its leader, or one that it has forgotten.
+// RR2: whether the server is bound by a lease that it granted by replying to its leader, or may have granted before a restart.
 const isLeased = (s: Server, now: Micros): boolean =>
   s.settings.leaseMicros > 0 && (now < s.barredUntil || (s.heardAt !== null && now - s.heardAt < longer(s, s.settings.leaseMicros)));
 
-// RE6: asked beforehand, whoever hears a leader says no. RE8: with the quorum check also when it is asked for its vote.
+// RE6: a server with a live leader denies pre-votes. RE8: with `checkQuorum`, it also denies votes.
 function hearsLeader(s: Server, pre: boolean, now: Micros): boolean {
   return isLeased(s, now) || ((pre || s.settings.checkQuorum) && hasLeader(s, now));
 }
@@ -133,7 +133,7 @@ export function onVote(s: Server, from: Address, m: Vote, now: Micros, out: Raft
   else if (m.granted) countVote(s, from, now, out);
 }
 
-// RE5: a majority makes it leader; RE6: or lets it begin the election.
+// A majority of votes elects the candidate (RE5). A majority of pre-votes starts the election (RE6).
 function countVote(s: Server, by: Address, now: Micros, out: RaftEffect[]): void {
   const c = s.candidacy!;
   c.votes |= bitOf(by);
@@ -144,9 +144,9 @@ function countVote(s: Server, by: Address, now: Micros, out: RaftEffect[]): void
   else lead(s, c.votes, now, out);
 }
 
-// RE5, RC2: the others' logs are taken to be like its own until they say otherwise; an entry of its own term comes first.
+// RE5, RC2: a new leader assumes that follower logs match its own until they reject, and first appends an entry of its own term.
 function lead(s: Server, votes: number, now: Micros, out: RaftEffect[]): void {
-  // With RC2 off, the last entry that it has stands in for the no-op.
+  // With RC2 disabled, the last existing entry takes the place of the no-op.
   const next = s.log.last() + (s.settings.broken.has('commit-earlier-terms') && s.log.last() > s.log.floor ? 0 : 1);
   const followers = new Map(othersOf(s).map((m) => [m, makeFollower(next, now)]));
   s.role = 'leader';
@@ -174,7 +174,7 @@ function lead(s: Server, votes: number, now: Micros, out: RaftEffect[]): void {
   else out.push({ kind: 'write', record: null, then: [{ to: s.id, message: { type: 'Appended', term: s.term, index: next } }] });
 }
 
-/** RE3: a higher term: whatever it was, it is a follower now, and has not voted. */
+/** RE3: moves to a higher term as a follower that has not voted. */
 export function adoptTerm(s: Server, term: number, out: RaftEffect[]): void {
   if (s.role === 'leader') resign(s, 'higher-term', out);
   else becomeFollower(s, out);
@@ -183,7 +183,7 @@ export function adoptTerm(s: Server, term: number, out: RaftEffect[]): void {
   out.push({ kind: 'write', record: termRecord(s), then: [] });
 }
 
-/** RE3, RE7: requests that are not in its log go elsewhere; those that are may be committed by another leader, or not. */
+/** RE3, RE7: steps down and redirects requests that are not in the log. Appended requests may or may not be committed by a later leader. */
 export function resign(s: Server, why: Extract<RaftEffect, { kind: 'resign' }>['why'], out: RaftEffect[]): void {
   const { queue, reads, change } = s.leadership!;
   if (change !== null) out.push({ kind: 'change', stage: 'aborted', members: change.members });
@@ -194,7 +194,6 @@ export function resign(s: Server, why: Extract<RaftEffect, { kind: 'resign' }>['
   resetElectionTimer(s, out);
 }
 
-/** It is no candidate any more, and no leader. */
 export function becomeFollower(s: Server, out: RaftEffect[]): void {
   s.role = 'follower';
   s.leader = 0;

@@ -1,4 +1,4 @@
-// The follower's part: it hears the leader, and makes its log the leader's (RE1, RL3, RL4, RC3, RS2).
+// The follower role: tracks the leader and replicates its log (RE1, RL3, RL4, RC3, RS2).
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import type { RaftEffect } from './effects.ts';
@@ -11,7 +11,7 @@ import { installSnapshot } from './snapshot.ts';
 export function onAppendEntries(s: Server, from: Address, m: AppendEntries, now: Micros, out: RaftEffect[]): void {
   if (!hearLeader(s, from, m, now, out)) return;
   const { prevIndex, prevTerm, entries } = m;
-  // What a snapshot covers is committed, and so the same everywhere.
+  // Entries covered by a snapshot are committed, so they match on every server.
   if (prevIndex > s.log.floor && s.log.termAt(prevIndex) !== prevTerm && !s.settings.broken.has('no-consistency-check'))
     return refuse(s, from, m, out);
   takeEntries(s, m, out);
@@ -24,15 +24,16 @@ export function onAppendEntries(s: Server, from: Address, m: AppendEntries, now:
   else answer(s, from, m, null, out);
 }
 
-/** RS2. */
+/** RS2: installs a snapshot from the current leader. */
 export function onInstallSnapshot(s: Server, from: Address, m: InstallSnapshot, now: Micros, out: RaftEffect[]): void {
   if (hearLeader(s, from, m, now, out)) installSnapshot(s, from, m, out);
 }
 
-// RE3: whoever leads in an earlier term is told so. RE1: the leader is alive.
+// Records contact from the leader (RE1). Returns false, and replies with the current term, if the sender's term is older (RE3).
 function hearLeader(s: Server, from: Address, m: AppendEntries | InstallSnapshot, now: Micros, out: RaftEffect[]): boolean {
   if (m.term < s.term) {
-    // The sender may lead again by now, in this term: round and time of its earlier term must confirm nothing (RR1, RR2).
+    // The sender may be leading again in the current term, so the round and send time from its old term must not confirm a read or lease
+    // (RR1, RR2).
     answer(s, from, { ...m, round: 0, sentAt: -1 }, null, out);
     return false;
   }
@@ -56,14 +57,14 @@ const answer = (
   out: RaftEffect[],
 ): number => out.push({ kind: 'send', to, message: { type: 'AppendReply', term: s.term, round, sentAt, match: 0, refused } });
 
-// RL4: says up to where the logs may agree: no entry of a later term than `prevTerm` can be the leader's there.
+// RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log there.
 function refuse(s: Server, from: Address, m: AppendEntries, out: RaftEffect[]): void {
   const hint = s.log.lastUpToTerm(m.prevTerm, m.prevIndex);
   out.push({ kind: 'mismatch', prevIndex: m.prevIndex, hint });
   answer(s, from, m, { prevIndex: m.prevIndex, hint, hintTerm: s.log.termAt(hint)! }, out);
 }
 
-// RL3: an entry of another term gives way, with all that follow it; one that is there already stays, and so does what follows it.
+// RL3: a conflicting entry is removed with all later entries. A matching entry is kept with the entries after it.
 function takeEntries(s: Server, { prevIndex, entries }: AppendEntries, out: RaftEffect[]): void {
   entries.forEach(({ term, entry }, i) => {
     const index = prevIndex + 1 + i;

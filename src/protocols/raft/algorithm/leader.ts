@@ -1,16 +1,16 @@
-// The leader's part: entries appended and sent, logs brought in line with its own, and what a majority holds committed (RL1, RL2, RL4, RC1, RC2).
+// The leader role: appends and replicates entries, repairs follower logs, and commits entries stored on a majority (RL1, RL2, RL4, RC1,
+// RC2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Command, Entry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, AppendReply, Appended } from './messages.ts';
 import { reachedByMajority, type Follower, type Leadership, type Server } from './server.ts';
 
-/** Entries in one message at most. */
 export const MAX_ENTRIES = 64;
-/** RS2: intervals of sending again for which a snapshot is taken to be on its way. */
+/** RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
 const SNAPSHOT_TICKS = 10;
 
-/** RL1: at the end of its own log, where nothing is ever changed. The write and the messages to others go on at the same time. */
+/** RL1: appends to the leader's log, which is append-only. The disk write runs in parallel with replication. */
 export function appendOwn(s: Server, entry: Entry, why: 'new' | 'first', out: RaftEffect[]): void {
   const { term } = s;
   const index = s.log.append({ term, entry });
@@ -19,7 +19,7 @@ export function appendOwn(s: Server, entry: Entry, why: 'new' | 'first', out: Ra
   out.push({ kind: 'write', record, then: [{ to: s.id, message: { type: 'Appended', term, index } }] });
 }
 
-/** RL1: requests that wait become entries while there is room in the window. RT1: not during a transfer. */
+/** RL1: appends queued requests while the window has room. RT1: paused during a transfer. */
 export function appendQueued(s: Server, l: Leadership, out: RaftEffect[]): void {
   const { window, batchSize } = s.settings;
   while (l.queue.length > 0 && l.transfer === null && s.log.last() < s.commitIndex + window) {
@@ -30,7 +30,7 @@ export function appendQueued(s: Server, l: Leadership, out: RaftEffect[]): void 
   }
 }
 
-/** RL1: to each what it has not been sent. */
+/** RL1: sends each follower the entries that it has not been sent yet. */
 export function sendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   for (const [to, f] of l.followers)
     while (f.next <= s.log.last() && !f.installing && !f.held) {
@@ -50,7 +50,7 @@ const messageOf = (s: Server, l: Leadership, prevIndex: Slot, entries: AppendEnt
   return { type: 'AppendEntries', term: s.term, round: l.round, sentAt, prevIndex, prevTerm, entries, commitIndex: s.commitIndex };
 };
 
-// RS2: the next entry is gone here.
+// RS2: used when the follower's next entry has been truncated.
 function sendSnapshot(s: Server, l: Leadership, to: NodeId, f: Follower, now: Micros, out: RaftEffect[]): void {
   const snapshot = s.snapshot!;
   out.push({ kind: 'offer', to, index: snapshot.index, bytes: snapshot.bytes });
@@ -60,7 +60,7 @@ function sendSnapshot(s: Server, l: Leadership, to: NodeId, f: Follower, now: Mi
   f.sentAt = now;
 }
 
-/** RE1, RR1: says that it leads, and asks who still follows. It names the last entry that the other is known to have, so that nothing is refused. */
+/** RE1, RR1: starts a heartbeat round. Each heartbeat refers to the follower's last matched entry, so that it is not rejected. */
 export function sendHeartbeats(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   const { heartbeatMicros } = s.settings;
   l.round++;
@@ -69,13 +69,13 @@ export function sendHeartbeats(s: Server, l: Leadership, now: Micros, out: RaftE
   out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
 }
 
-/** RM8: the last message to a server that is removed: what it has not confirmed, and how far the log is committed. */
+/** RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
 export function sendLastEntries(s: Server, l: Leadership, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const prevIndex = Math.max(l.followers.get(to)!.match, s.log.floor);
   out.push({ kind: 'send', to, message: messageOf(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES), now) });
 }
 
-/** RL2: what has not been confirmed for a while is sent again. */
+/** RL2: resends entries that were not acknowledged in time. */
 export function resendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   const { resendMicros } = s.settings;
   for (const [to, f] of l.followers) {
@@ -90,7 +90,7 @@ export function resendEntries(s: Server, l: Leadership, now: Micros, out: RaftEf
   }
 }
 
-/** RC1: its own log is synced up to there. */
+/** RC1: records how far the leader's own log is synced. */
 export function onAppended(s: Server, m: Appended, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || m.term !== s.term) out.push({ kind: 'ignore', what: 'Appended', why: 'not-leading' });
@@ -117,7 +117,7 @@ export function onAppendReply(s: Server, from: Address, m: AppendReply, now: Mic
   f.installing = false;
 }
 
-// RL4: back over all entries of terms in which the two logs cannot agree. A refusal may also come of messages that overtook one another.
+// RL4: moves `next` back past all terms in which the logs cannot agree. Rejections can also result from reordered messages.
 function backUp(
   s: Server,
   to: NodeId,
@@ -126,7 +126,7 @@ function backUp(
   out: RaftEffect[],
 ): void {
   const last = s.log.lastUpToTerm(hintTerm, hint);
-  // RS2: the logs may differ at the last entry of its snapshot, too. Then only the snapshot helps.
+  // RS2: the logs may also differ at the snapshot's last entry. In that case, the follower needs the snapshot.
   const agreed = last === s.log.floor && s.log.floorTerm > hintTerm ? last - 1 : last;
   const next = Math.max(agreed, f.match) + 1;
   if (prevIndex <= f.match || f.installing || next > prevIndex || (f.repaired && next >= f.from)) {
@@ -138,7 +138,7 @@ function backUp(
   f.repaired = true;
 }
 
-/** RC1, RC2: what a majority has synced is committed, if it is of this term; and with it all that comes before. */
+/** RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */
 export function commitReplicated(s: Server, l: Leadership, out: RaftEffect[]): void {
   const index = reachedByMajority(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
   if (index <= s.commitIndex || (s.log.termAt(index) !== s.term && !s.settings.broken.has('commit-earlier-terms'))) return;

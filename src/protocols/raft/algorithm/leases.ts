@@ -1,13 +1,13 @@
-// RR2: leases end by themselves, on the clock of whoever counts on them. Both sides allow for the bound on how far a clock's rate may be off.
+// RR2: leases expire on each server's local clock, so both sides allow for the bound on clock drift.
 import type { Micros } from '../../../base/units.ts';
 import { reachedByMajority, type Leadership, type Server } from './server.ts';
 
 const MILLION = 1_000_000;
 
-/** What a follower waits: by any clock at least `micros` of true time. */
+/** Lengthens a duration for a follower, so that at least `micros` of real time passes on any clock. */
 export const longer = ({ settings }: Server, micros: Micros): Micros => Math.ceil((micros * (MILLION + settings.driftBoundPpm)) / MILLION);
 
-/** Until when, on its own clock, this leader may answer reads alone; 0 where it holds no lease. */
+/** Returns the local time until which the leader may serve reads without a quorum, or 0 if it holds no lease. */
 export function leaseUntil(s: Server, l: Leadership, now: Micros): Micros {
   const { leaseMicros, driftBoundPpm } = s.settings;
   const since = reachedByMajority(s, (m) => (m === s.id ? now : l.followers.get(m)!.ackedAt));

@@ -1,10 +1,10 @@
-// A server's log: entries with the term in which a leader created them, from the one after its snapshot on. Owned; copy with `clone()`.
+// A Raft server's log after its snapshot. Mutable; copy with `clone()`.
 import { Chunked } from '../../../base/chunked.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
 
-/** A value, shared by log, disk and messages. */
+/** An entry and the term in which it was created. Immutable; shared by log, disk and messages. */
 export interface LogEntry {
   readonly term: number;
   readonly entry: Entry;
@@ -12,15 +12,15 @@ export interface LogEntry {
 
 export class RaftLog {
   private rows = new Chunked<LogEntry>();
-  /** The index before the first of the rows. */
+  /** The log index just before the first row. */
   private base: Slot = 0;
-  /** Up to here a snapshot stands in for the log, and the term of the last entry that it covers. */
+  /** Index and term of the last entry covered by the snapshot. */
   floor: Slot = 0;
   floorTerm = 0;
-  /** The one that holds at the floor, then those of the entries after it. */
+  /** The configuration in effect at `floor`, followed by those in later entries. */
   private configurations: readonly RaftConfiguration[];
 
-  /** `members`: those that the cluster began with. */
+  /** `members` is the initial membership. */
   constructor(members: readonly NodeId[]) {
     this.configurations = [{ index: 0, members, old: null }];
   }
@@ -30,7 +30,7 @@ export class RaftLog {
     return this.configurations.at(-1)!;
   }
 
-  /** The latest up to the index, which is not below the floor. */
+  /** The latest configuration at or before `index`, which must not be below `floor`. */
   configurationAt(index: Slot): RaftConfiguration {
     return this.configurations.findLast((c) => c.index <= index)!;
   }
@@ -47,7 +47,7 @@ export class RaftLog {
     return index > this.floor && index <= this.last() ? this.rows.get(index - this.base - 1) : undefined;
   }
 
-  /** Undefined where the log does not reach, or its snapshot covers more than the index. */
+  /** Returns undefined for an index beyond the log or below `floor`. */
   termAt(index: Slot): number | undefined {
     return index === this.floor ? this.floorTerm : this.get(index)?.term;
   }
@@ -60,13 +60,13 @@ export class RaftLog {
     return index;
   }
 
-  /** Removes every entry after the index, which is not below the floor. */
+  /** Removes all entries after `index`, which must not be below `floor`. */
   cutAfter(index: Slot): void {
     this.rows.truncate(index - this.base);
     this.configurations = this.configurations.filter((c) => c.index <= index);
   }
 
-  /** A snapshot covers everything up to the index: what stands after it stays. */
+  /** Discards the entries through `index`, which a snapshot covers. */
   compact(index: Slot): void {
     if (index <= this.floor) return;
     this.floorTerm = this.termAt(index)!;
@@ -75,7 +75,7 @@ export class RaftLog {
     this.configurations = [this.configurationAt(index), ...this.configurations.filter((c) => c.index > index)];
   }
 
-  /** A snapshot takes the place of the whole log. */
+  /** Replaces the entire log with a snapshot. */
   replace(index: Slot, term: number, configuration: RaftConfiguration): void {
     this.configurations = [configuration];
     this.rows = new Chunked();
@@ -83,14 +83,14 @@ export class RaftLog {
     this.floorTerm = term;
   }
 
-  /** The entries from the index on, so many at most. */
+  /** Returns up to `limit` entries starting at `index`. */
   from(index: Slot, most: number): readonly LogEntry[] {
     const found: LogEntry[] = [];
     for (let i = index; i <= this.last() && found.length < most; i++) found.push(this.get(i)!);
     return found;
   }
 
-  /** RL4: the last index, not after the given one, whose entry is of the term or of an earlier one. */
+  /** RL4: returns the last index, at or before `index`, whose term is at most `term`. */
   lastUpToTerm(term: number, index: Slot): Slot {
     let last = Math.min(index, this.last());
     while (last > this.floor && this.termAt(last)! > term) last--;

@@ -1,4 +1,3 @@
-// Changes of membership, rule by rule.
 import { describe, expect, it } from 'vitest';
 import { printEntry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
@@ -10,7 +9,7 @@ const stages = (out: readonly RaftEffect[]): string[] => notes(out, 'change').ma
 const entries = (s: Server): string[] => s.log.from(s.log.floor + 1, 99).map((e) => printEntry(e.entry));
 
 describe('[RM1] a configuration', () => {
-  it('holds before it is committed, and goes with its entry', () => {
+  it('takes effect before it is committed, and is reverted if its entry is overwritten', () => {
     const c = new Cluster(3);
     c.cut = [1];
     c.reconfigure([1, 2]);
@@ -21,7 +20,7 @@ describe('[RM1] a configuration', () => {
     expect(up(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2, 3]);
   });
 
-  it('is in a snapshot: recovered from it, and installed with it', () => {
+  it('is recovered and installed with a snapshot', () => {
     const c = new Cluster(4, { checkpointEvery: 2 });
     c.cut = [3];
     c.reconfigure([1, 2, 3, 4]);
@@ -33,7 +32,7 @@ describe('[RM1] a configuration', () => {
   });
 });
 
-describe('a change', () => {
+describe('a membership change', () => {
   it('[RM2] of one server takes one entry', () => {
     const c = new Cluster(4);
     expect(c.fire(4, 'election')).toEqual([]);
@@ -41,7 +40,7 @@ describe('a change', () => {
     expect(entries(c.at(4))).toEqual(['∅', '{n1 n2 n3 n4}']);
   });
 
-  it('[RM3] of more needs both majorities, and the next leader completes it', () => {
+  it('[RM3] of several servers needs both majorities, and the next leader completes it', () => {
     const c = new Cluster(5, { members: [1, 2, 3, 4, 5] });
     c.cut = [3, 4, 5];
     c.reconfigure([1, 2]);
@@ -55,7 +54,7 @@ describe('a change', () => {
     expect(entries(c.at(1))).toEqual(['∅', '{n1 n2 n3 n4 n5}+{n1 n2}', '∅', '{n1 n2}']);
   });
 
-  it('[RM4] is refused if it changes nothing, or the last one is not committed', () => {
+  it('[RM4] is rejected if it changes nothing or the previous change is not committed', () => {
     const c = new Cluster(3);
     c.cut = [1];
     expect([[3, 2, 1], [1, 2], [1]].flatMap((members) => stages(c.reconfigure(members)))).toEqual(['refused', 'asked', 'refused']);
@@ -71,7 +70,7 @@ describe('a change', () => {
     expect(entries(s)).toEqual(['∅', '{n1 n2}']);
   });
 
-  it('[RM6] whose new server is silent can be cancelled, and is aborted in the end', () => {
+  it('[RM6] with an unresponsive new server can be canceled, and is eventually aborted', () => {
     const c = new Cluster(3);
     c.reconfigure([1, 2, 3, 4]);
     expect(stages(c.tell(1, { kind: 'cancel-reconfigure' }))).toEqual(['cancelled']);
@@ -102,7 +101,7 @@ describe('a removed server', () => {
     expect([c.leaders(), c.fire(1, 'election')]).toEqual([[2], []]);
   });
 
-  it('[RM7] is elected again if only it has the entry', () => {
+  it('[RM7] is re-elected if no other server has the configuration entry', () => {
     const c = new Cluster(2, { members: [1, 2] });
     c.cut = [2];
     c.reconfigure([2]);
@@ -112,7 +111,7 @@ describe('a removed server', () => {
     expect(c.leaders()).toEqual([2]);
   });
 
-  it('[RM8] that missed its removal deposes nobody, is told, and stays silent', () => {
+  it('[RM8] that missed its removal is notified and stops campaigning without deposing the leader', () => {
     const c = new Cluster(3);
     c.cut = [3];
     c.reconfigure([1, 2]);
@@ -121,7 +120,7 @@ describe('a removed server', () => {
     expect([c.leaders(), c.at(2).term, c.fire(3, 'election')]).toEqual([[1], 1, []]);
   });
 
-  it('[RM8] is not confused with one that a later leader has added', () => {
+  it('[RM8] is not confused with a server that a later leader added', () => {
     const out = say(new Cluster(3).at(1), 4, { type: 'RequestVote', term: 3, pre: false, lastIndex: 3, lastTerm: 2 });
     expect(notes(out, 'ballot')[0]!.granted).toBe(true);
   });

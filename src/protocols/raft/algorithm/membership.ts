@@ -1,4 +1,5 @@
-// Changes of membership (RM1–RM8): asked of the leader, begun when the new servers have caught up, in force as soon as the entry is in a log.
+// Raft membership changes (RM1–RM8). The leader appends a requested change once the new servers have caught up. A configuration takes
+// effect on a server as soon as it is in that server's log.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { isVoter, majorityValue, type RaftConfiguration } from './configuration.ts';
 import type { ChangeStage, RaftEffect } from './effects.ts';
@@ -6,7 +7,7 @@ import { resetElectionTimer } from './election.ts';
 import { appendOwn, sendLastEntries } from './leader.ts';
 import { isSettled, makeFollower, type Leadership, type Server } from './server.ts';
 
-/** RM6: a change is given up after this many rounds, or when a new server is silent for this many election time-outs. */
+/** RM6: a change is aborted after this many catch-up rounds, or when a new server is silent for this many election timeouts. */
 const MAX_ROUNDS = 10;
 
 function say(stage: ChangeStage, members: readonly NodeId[], out: RaftEffect[]): void {
@@ -17,7 +18,7 @@ const without = (these: readonly NodeId[], those: readonly NodeId[]): readonly N
 const differenceOf = (a: readonly NodeId[], b: readonly NodeId[]): number => without(a, b).length + without(b, a).length;
 const newServers = (s: Server, members: readonly NodeId[]): readonly NodeId[] => without(members, [s.id, ...s.log.configuration().members]);
 
-/** RM4: one change at a time. RM6: new servers get the log first, without a vote. */
+/** Starts a membership change, one at a time (RM4). New servers first catch up without voting (RM6). */
 export function onReconfigure(s: Server, members: readonly NodeId[], now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || isBusy(s, l) || members.length === 0 || differenceOf(members, s.log.configuration().members) === 0)
@@ -33,7 +34,7 @@ function isBusy(s: Server, l: Leadership): boolean {
   return l.transfer !== null || !(isSettled(s, l) || mayOverlap);
 }
 
-/** RM6: a change can be given up as long as it is not in the log. */
+/** RM6: cancels a change that is not in the log yet. */
 export function onCancelReconfigure(s: Server, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || l.change === null) say('not-cancelled', s.log.configuration().members, out);
@@ -47,7 +48,7 @@ function giveUp(s: Server, l: Leadership, stage: 'cancelled' | 'aborted', out: R
   say(stage, members, out);
 }
 
-/** RM2, RM3, RM5: appends the next configuration when its time has come. */
+/** RM2, RM3, RM5: appends the next configuration once its preconditions hold. */
 export function progressChange(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   const c = s.log.configuration();
   if (c.old !== null && c.index <= s.commitIndex && hasCommittedOwn(s))
@@ -55,7 +56,7 @@ export function progressChange(s: Server, l: Leadership, now: Micros, out: RaftE
   catchUp(s, l, now, out);
   if (l.change === null || l.change.round !== null || !hasCommittedOwn(s)) return;
   const { members } = l.change;
-  // RM6: members of whom no majority answers would halt the cluster.
+  // RM6: a configuration without a responsive majority would halt the cluster.
   const heardAt = majorityValue(members, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
   if (now - heardAt >= s.settings.electionTimeoutMicros) return;
   l.change = null;
@@ -63,10 +64,11 @@ export function progressChange(s: Server, l: Leadership, now: Micros, out: RaftE
   appendOwn(s, { type: 'configuration', members, after: 1, ...(joint && { old: c.members }) }, 'new', out);
 }
 
-// RM5.
+// RM5: whether the leader has committed an entry of its own term.
 const hasCommittedOwn = (s: Server): boolean => s.log.termAt(s.commitIndex) === s.term || s.settings.broken.has('change-before-commit');
 
-// RM6: a round ends when the new servers have what the log held at its start. After a short round, little is left.
+// RM6: a round ends when the new servers have every entry that existed at its start. After a short round, few entries remain, so they count
+// as caught up.
 function catchUp(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   if (l.change === null || l.change.round === null) return;
   const { members, round } = l.change;
@@ -79,7 +81,7 @@ function catchUp(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void
   if (caughtUp) say('caught-up', members, out);
 }
 
-/** RM8: the entry at the index is committed. If it ends the change, the servers that it removes are told, and get nothing more. */
+/** RM8: handles a committed configuration entry. If it completes the change, removed servers get one final message. */
 export function onConfigurationApplied(s: Server, index: Slot, now: Micros, out: RaftEffect[]): void {
   const c = s.log.configuration();
   if (c.index !== index || c.old !== null) return;
@@ -94,10 +96,10 @@ export function onConfigurationApplied(s: Server, index: Slot, now: Micros, out:
   if (!isVoter(c, s.id) && isVoter(s.log.configurationAt(index - 1), s.id)) say('removed', c.members, out);
 }
 
-/** RM1: says so if the latest configuration is not the one `before` any more. A server that has become a voter needs an election timer. */
+/** RM1: reports a change of the latest configuration and resets the election timer, which a new voter needs. */
 export function noteConfiguration(s: Server, before: RaftConfiguration, out: RaftEffect[]): void {
   const c = s.log.configuration();
-  // A snapshot may bring a copy of the one that it had.
+  // A snapshot may contain a copy of the same configuration.
   if (c === before || printed(c) === printed(before)) return;
   out.push({ kind: 'use-configuration', ...c, reverted: c.index < before.index });
   resetElectionTimer(s, out);

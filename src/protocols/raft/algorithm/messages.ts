@@ -1,4 +1,5 @@
-// Every message of the protocol; those of clients are the same as in Multi-Paxos. Values: made once, shared by sender, network and receiver.
+// Raft messages. Client messages are the same as in Multi-Paxos. Messages are immutable, because the sender, network and receiver share the
+// same object.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Redirect, Reply, Request } from '../../paxos/algorithm/messages.ts';
 import type { LogEntry } from './log.ts';
@@ -6,67 +7,70 @@ import type { Snapshot } from './snapshot.ts';
 
 export interface RequestVote {
   readonly type: 'RequestVote';
-  /** The term of the election; with `pre` the candidate has not begun it. */
+  /** The election's term. In a pre-vote, the candidate has not started this term yet. */
   readonly term: number;
-  /** RE6: would you vote for me? Nothing is given away by the answer. */
+  /** RE6: true for a pre-vote, whose reply is not binding. */
   readonly pre: boolean;
   readonly lastIndex: Slot;
   readonly lastTerm: number;
-  /** No time-out began this election: an operator asked for it (RE9), or the leader did (RT2). */
+  /** Set if an operator (RE9) or the leader (RT2) started the election instead of a timeout. */
   readonly forced?: 'asked' | 'transfer';
 }
 export interface Vote {
   readonly type: 'Vote';
   /** The voter's current term. */
   readonly term: number;
-  /** The term asked about. */
+  /** The term in the request. */
   readonly election: number;
   readonly pre: boolean;
   readonly granted: boolean;
-  /** RM8, from the leader: the candidate is not among the members at this committed index. */
+  /** RM8: set by the leader if the candidate is not a member as of this committed index. */
   readonly removed?: { readonly index: Slot; readonly members: readonly NodeId[] };
 }
-/** RT1: the leader tells a follower to start an election at once. */
+/** RT1: the leader tells a follower to start an election immediately. */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly term: number;
 }
-/** What the leader wants to know by it, beside the log: whether it still leads. */
+/** Fields that a follower echoes so that the leader can confirm its leadership. */
 interface FromLeader {
   readonly term: number;
-  /** RR1: the round of heartbeats that it belongs to. */
+  /** RR1: the heartbeat round of the message. */
   readonly round: number;
-  /** RR2: on the leader's clock. */
+  /** RR2: send time on the leader's clock. */
   readonly sentAt: Micros;
 }
 export interface AppendEntries extends FromLeader {
   readonly type: 'AppendEntries';
   readonly prevIndex: Slot;
   readonly prevTerm: number;
-  /** Empty: a heartbeat. */
+  /** Empty for a heartbeat. */
   readonly entries: readonly LogEntry[];
   readonly commitIndex: Slot;
 }
-/** RS2: `snapshot.bytes` sets how long it travels. */
+/** RS2: transfers a snapshot. `snapshot.bytes` determines the transmission time. */
 export interface InstallSnapshot extends FromLeader {
   readonly type: 'InstallSnapshot';
   readonly snapshot: Snapshot;
 }
-/** Answers both. */
+/** The reply to AppendEntries and InstallSnapshot. */
 export interface AppendReply extends FromLeader {
   readonly type: 'AppendReply';
-  /** Up to here the server's log is the leader's, and synced; 0 where it says nothing about that. */
+  /** The follower's log matches the leader's and is synced through this index; 0 if the reply does not report a match. */
   readonly match: Slot;
-  /** RL3: the log has no entry of `prevTerm` at `prevIndex`. RL4: up to `hint`, whose entry is of `hintTerm`, it may be the leader's. */
+  /**
+   * RL3: set if the log has no entry with `prevTerm` at `prevIndex`. RL4: the logs may still agree through `hint`, whose term is
+   * `hintTerm`.
+   */
   readonly refused: { readonly prevIndex: Slot; readonly hint: Slot; readonly hintTerm: number } | null;
 }
-/** To the server itself, at the sync of what it wrote as leader of the term. */
+/** Sent by a leader to itself when its own append is synced. */
 export interface Appended {
   readonly type: 'Appended';
   readonly term: number;
   readonly index: Slot;
 }
-/** To the server itself, at the sync of its snapshot. */
+/** Sent by a server to itself when its snapshot is synced. */
 export interface SnapshotSaved {
   readonly type: 'SnapshotSaved';
   readonly snapshot: Snapshot;
@@ -87,7 +91,7 @@ export type RaftMessage =
 
 export type RaftMessageType = RaftMessage['type'];
 
-/** A message with its receiver; the sender is whoever returned it. */
+/** A message and its recipient. The sender is the server that produced it. */
 export interface RaftOutgoing {
   readonly to: Address;
   readonly message: RaftMessage;

@@ -1,22 +1,25 @@
-// What a server writes to its disk. Values.
+// An immutable record on a Raft server's disk.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { LogEntry } from './log.ts';
 
 export type RaftRecord =
-  /** Who this disk belongs to. Always its first record: a disk without one is lost or emptied, never new (RP2). */
+  /** Identifies the disk's owner. Always the first record, so a disk without it is lost or wiped, never new (RP2). */
   | { readonly type: 'identity'; readonly node: NodeId; readonly incarnation: number }
-  /** RP1: the current term, and whom it voted for in it; 0: nobody. */
+  /** RP1: the current term and the vote in that term (0 if none). */
   | { readonly type: 'term'; readonly term: number; readonly votedFor: NodeId }
-  /** An entry of the log. Whatever stood at its index, and after it, is gone. */
+  /** A log entry. It replaces any earlier entries at or after its index. */
   | ({ readonly type: 'append'; readonly index: Slot } & LogEntry)
-  /** RS1: takes the place of all entries up to its index. Of what was written before it, entries after `last` are gone. It carries term and vote, which it outlives. */
+  /**
+   * RS1: replaces all entries through the snapshot's index, and discards previously written entries after `last`. Includes the term and
+   * vote, because it outlives their records.
+   */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
 
-/** The types that only Raft writes. */
+/** Record types that only Raft writes. */
 export const RAFT_RECORDS: readonly string[] = ['term', 'append', 'snapshot'] satisfies RaftRecord['type'][];
 
-/** An index that these records skip, in the order written; 0: none. No server writes a log with a gap (RL3). */
+/** Returns an index that the records skip, in write order, or 0 if there is no gap. A server never writes a log with a gap (RL3). */
 export function missingIndex(records: readonly RaftRecord[]): Slot {
   const covered = records.reduce((most, r) => (r.type === 'snapshot' ? Math.max(most, r.snapshot.index) : most), 0);
   let previous: Slot | null = null;

@@ -1,5 +1,5 @@
-// From disk to a server: the fold over its records that gives back term, vote, snapshot and log (RP1), and the refusal to take part where the
-// disk is not what it was (RP2).
+// Rebuilds a server's term, vote, snapshot and log by replaying its disk records (RP1). A server whose disk is damaged or lost does not
+// participate (RP2).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { Machine } from '../../common/machine.ts';
 import { RaftLog, type LogEntry } from './log.ts';
@@ -8,13 +8,13 @@ import type { Server } from './server.ts';
 import type { RaftSettings } from './settings.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** What the records gave back so far. */
+/** State accumulated while replaying disk records. */
 interface Found {
   identity: NodeId | null;
   term: number;
   votedFor: NodeId;
   snapshot: Snapshot | null;
-  /** The entries behind the snapshot: `first` is the index of the first. */
+  /** `tail` holds the entries after the snapshot, starting at index `first`. */
   first: Slot;
   tail: LogEntry[];
   replayed: number;
@@ -22,7 +22,7 @@ interface Found {
 
 export const nothingFound = (): Found => ({ identity: null, term: 0, votedFor: 0, snapshot: null, first: 1, tail: [], replayed: 0 });
 
-/** A server with an empty memory, as its records leave it. `damage`: why its disk cannot be trusted, or null. */
+/** Builds a restarted server from its records. `damage` is the reason why the disk cannot be trusted, or null. */
 export function recoverServer(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): Server {
   const found = nothingFound();
   for (const r of records) replayInto(found, r);
@@ -75,7 +75,7 @@ export function replayInto(found: Found, r: RaftRecord): void {
       found.votedFor = r.votedFor;
       return;
     case 'append':
-      // Entries below it may be gone from the disk already, where a later record is a snapshot that covers them.
+      // Earlier entries may already be deleted from disk if a later snapshot record covers them.
       if (r.index <= found.first || found.tail.length === 0) {
         found.first = r.index;
         found.tail = [];

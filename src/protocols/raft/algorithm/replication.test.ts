@@ -1,4 +1,4 @@
-// How logs become the leader's, and when what stands in them is committed; figure 8 of the paper among it.
+// Tests log replication and commitment, including Figure 8 of the Raft paper.
 import { describe, expect, it } from 'vitest';
 import { NOOP } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
@@ -13,7 +13,7 @@ const request = (value: string, sequence = 1, session = 101_000): RaftMessage =>
   mode: 'log',
 });
 
-/** Messages between the leader and one follower with a quick disk, until there is nothing more to say; returns how many were refused. */
+/** Exchanges messages between the leader and a follower with instant syncs until none remain. Returns the number of rejections. */
 function reconcile(leader: Server, follower: Server, first: readonly AppendEntries[]): number {
   let refused = 0;
   for (let messages = first; messages.length > 0;) {
@@ -29,7 +29,7 @@ function reconcile(leader: Server, follower: Server, first: readonly AppendEntri
 }
 
 describe('the leader', () => {
-  it('[RL1] puts commands at the end of its log, writes and sends them at once, and keeps to its window', () => {
+  it('[RL1] appends commands, writes and sends them in parallel, and respects its window', () => {
     const s = up(1, { window: 2 });
     const first = elect(s);
     expect(sends(first, 'AppendEntries')[0]!.message.entries).toEqual([{ term: 1, entry: NOOP }]);
@@ -46,7 +46,7 @@ describe('the leader', () => {
     expect([s.commitIndex, s.log.last()]).toEqual([1, 3]);
   });
 
-  it('[RL2] sends again what is not confirmed', () => {
+  it('[RL2] resends unacknowledged entries', () => {
     const s = up(1);
     elect(s);
     say(s, 2, has(s, 1));
@@ -54,7 +54,7 @@ describe('the leader', () => {
     expect(sends(fire(s, 'resend', 70_000), 'AppendEntries').map((o) => [o.to, o.message.entries.length])).toEqual([[3, 1]]);
   });
 
-  it('[RC1] takes for committed what a majority has on disk, its own disk or not', () => {
+  it('[RC1] commits entries synced on a majority, even if that excludes its own disk', () => {
     const s = up(1);
     elect(s);
     say(s, 2, has(s, 1));
@@ -65,11 +65,11 @@ describe('the leader', () => {
 });
 
 describe('a follower', () => {
-  it('[RL3] takes entries only behind the one that it has as well; what differs gives way, what is there stays', () => {
+  it('[RL3] accepts entries only after a matching entry, replacing conflicts and keeping matches', () => {
     const s = up(2, {}, recordsOf(2, 2, 1, 1, 2, 2));
     const refused = say(s, 1, append(3, 5, 2, [{ term: 3, entry: NOOP }]));
     expect(sends(refused, 'AppendReply')[0]!.message.refused).toEqual({ prevIndex: 5, hint: 4, hintTerm: 2 });
-    // An old message, repeated: nothing behind it is lost.
+    // A repeated old message must not remove later entries.
     say(s, 1, append(3, 0, 0, logOf(1)));
     expect(termsIn(s)).toEqual([1, 1, 2, 2]);
     const out = say(s, 1, append(3, 2, 1, [{ term: 3, entry: NOOP }]));
@@ -77,19 +77,19 @@ describe('a follower', () => {
     expect(termsIn(s)).toEqual([1, 1, 3]);
   });
 
-  it('[RP1] says that it has entries when they are synced', () => {
+  it('[RP1] acknowledges entries after they are synced', () => {
     const out = say(up(2), 1, append(1, 0, 0, logOf(1)));
     expect(sends(out, 'AppendReply')).toEqual([]);
     expect(waits(out, 'AppendReply')[0]!.message.match).toBe(1);
   });
 
-  it('[RC3] applies what it is told is committed, as far as its log is the leader’s', () => {
+  it('[RC3] applies committed entries only as far as its log matches the leader’s', () => {
     const s = up(2, {}, recordsOf(2, 1, 1, 1, 1));
     expect(notes(say(s, 1, append(2, 2, 1, [], 9)), 'apply').map((n) => n.slot)).toEqual([1, 2]);
   });
 });
 
-describe('[RL4] figure 7: the logs that a new leader may meet', () => {
+describe('[RL4] figure 7: follower logs that a new leader may encounter', () => {
   const LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
   const FOLLOWERS: readonly (readonly [string, readonly number[], number])[] = [
     ['a', [1, 1, 1, 4, 4, 5, 5, 6, 6], 1],
@@ -99,7 +99,7 @@ describe('[RL4] figure 7: the logs that a new leader may meet', () => {
     ['e', [1, 1, 1, 4, 4, 4, 4], 1],
     ['f', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], 1],
   ];
-  it.each(FOLLOWERS)('(%s) becomes the leader’s log, after few refusals', (_, terms, refusals) => {
+  it.each(FOLLOWERS)('(%s) converges to the leader’s log after few rejections', (_, terms, refusals) => {
     const leader = up(1, {}, recordsOf(1, 7, ...LEADER));
     const first = elect(leader);
     const follower = up(2, {}, recordsOf(2, 7, ...terms));
@@ -119,7 +119,7 @@ describe('[RL4] figure 7: the logs that a new leader may meet', () => {
 describe('[RC2] figure 8: an entry of an earlier term on a majority of servers', () => {
   const members = [1, 2, 3, 4, 5];
   const ask: RaftMessage = { type: 'RequestVote', term: 5, pre: false, lastIndex: 2, lastTerm: 3 };
-  /** S1 leads in term 4 with an entry of term 2, which S2 has, and S3 takes now. */
+  /** S1 leads in term 4 with an entry from term 2, which S2 already has and S3 receives here. */
   const begin = (broken: readonly 'commit-earlier-terms'[] = []): { s1: Server; s2: Server; s3: Server } => {
     const s1 = up(1, { members, broken }, recordsOf(1, 3, 1, 2));
     elect(s1, [2, 3]);
@@ -131,7 +131,7 @@ describe('[RC2] figure 8: an entry of an earlier term on a majority of servers',
     return { s1, s2, s3 };
   };
 
-  it('(c, d) is not committed: S5 can still be elected, and take its place', () => {
+  it('(c, d) is not committed, so S5 can still be elected and overwrite it', () => {
     const { s1, s2, s3 } = begin();
     expect([s1.term, s1.commitIndex]).toEqual([4, 0]);
     for (const s of [s2, s3]) expect(notes(say(s, 5, ask), 'ballot')[0]!.granted).toBe(true);
@@ -139,7 +139,7 @@ describe('[RC2] figure 8: an entry of an earlier term on a majority of servers',
     expect(termsIn(s3)).toEqual([1, 3]);
   });
 
-  it('(e) is committed with the first entry of the leader’s own term: S5 cannot be elected any more', () => {
+  it('(e) is committed with the first entry of the leader’s own term, so S5 cannot be elected', () => {
     const { s1, s2, s3 } = begin();
     for (const s of [s2, s3]) {
       say(s, 1, append(4, 2, 2, [{ term: 4, entry: NOOP }]));
@@ -149,7 +149,7 @@ describe('[RC2] figure 8: an entry of an earlier term on a majority of servers',
     expect(s1.commitIndex).toBe(3);
   });
 
-  it('would be lost after it was applied, were the rule off', () => expect(begin(['commit-earlier-terms']).s1.commitIndex).toBe(2));
+  it('is committed prematurely when the rule is disabled', () => expect(begin(['commit-earlier-terms']).s1.commitIndex).toBe(2));
 });
 
 it('[RS2] a follower whose log differs at the last index of the leader’s snapshot gets the snapshot', () => {
@@ -163,7 +163,7 @@ it('[RS2] a follower whose log differs at the last index of the leader’s snaps
   expect(sends(say(leader, 1, refusal), 'InstallSnapshot').map((o) => o.to)).toEqual([1]);
 });
 
-it('[RR1] the answer to a heartbeat of an earlier term confirms no round and no lease', () => {
+it('[RR1] the reply to a heartbeat from an earlier term confirms no round and no lease', () => {
   const out = say(up(2, {}, recordsOf(2, 3)), 1, append(1, 0, 0));
   expect(sends(out, 'AppendReply')[0]!.message).toMatchObject({ term: 3, round: 0, sentAt: -1 });
 });

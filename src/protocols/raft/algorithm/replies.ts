@@ -1,4 +1,4 @@
-// What a server tells clients and leaders: results, whom to ask instead, and how far its log is the leader's.
+// Replies and redirects to clients, and append acknowledgments to the leader.
 import type { Address, Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../../paxos/algorithm/effects.ts';
 import type { ReadMode } from '../../paxos/algorithm/messages.ts';
@@ -6,7 +6,6 @@ import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, InstallSnapshot } from './messages.ts';
 import type { Server } from './server.ts';
 
-/** Whom a request can be told from. */
 interface Named {
   readonly session: number;
   readonly sequence: number;
@@ -19,13 +18,13 @@ export function reply(s: Server, to: Address, r: Answer, mode: ReadMode, behind:
   out.push({ kind: 'send', to, message: { type: 'Reply', session, sequence, result, appliedIndex: s.appliedIndex, mode, behind } });
 }
 
-/** RQ1: names the leader as this server believes, or nobody. */
+/** RQ1: redirects the client to the known leader, or to 0 if there is none. */
 export function redirect(s: Server, client: Address, { session, sequence }: Named, out: RaftEffect[]): void {
   const leader = s.leader === s.id ? 0 : s.leader;
   out.push({ kind: 'send', to: client, message: { type: 'Redirect', session, sequence, leader } });
 }
 
-/** The server that received the request answers it when it has applied it. */
+/** The server that received a request replies after applying it. */
 export function answerApplied(s: Server, r: AppliedResult, out: RaftEffect[]): void {
   s.leadership?.inFlight.delete(r.session);
   const w = s.waiting.get(r.session);
@@ -34,7 +33,7 @@ export function answerApplied(s: Server, r: AppliedResult, out: RaftEffect[]): v
   reply(s, w.client, r, 'log', 0, out);
 }
 
-/** RS2, RQ2: requests that wait here and that the installed state has run already are answered from its session table. */
+/** RS2, RQ2: answers waiting requests that the installed snapshot already includes, using its session table. */
 export function answerInstalled(s: Server, out: RaftEffect[]): void {
   for (const [session, w] of s.waiting) {
     const last = s.machine.session(session);
@@ -44,7 +43,7 @@ export function answerInstalled(s: Server, out: RaftEffect[]): void {
   }
 }
 
-/** RP1: up to `match` the log is the leader's. Said when all that is written is synced. */
+/** RP1: acknowledges that the log matches the leader's through `match`, once all writes are synced. */
 export function confirm(s: Server, to: Address, m: AppendEntries | InstallSnapshot, match: Slot, out: RaftEffect[]): void {
   const { round, sentAt } = m;
   const message = { type: 'AppendReply', term: s.term, round, sentAt, match, refused: null } as const;

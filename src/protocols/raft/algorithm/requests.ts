@@ -1,4 +1,4 @@
-// Clients' requests (RQ1, RQ2): taken in by the leader, deduplicated, answered when they are applied. Reads around the log (RR1–RR3).
+// Client requests, which the leader deduplicates and answers after applying them (RQ1, RQ2), and reads that bypass the log (RR1–RR3).
 import type { Address, Micros } from '../../../base/units.ts';
 import type { Request } from '../../paxos/algorithm/messages.ts';
 import type { RaftEffect } from './effects.ts';
@@ -7,7 +7,7 @@ import { leaseUntil } from './leases.ts';
 import { redirect, reply } from './replies.ts';
 import { reachedByMajority, type Leadership, type Read, type Server } from './server.ts';
 
-/** Requests, and reads, that a leader keeps waiting; more are redirected. */
+/** Maximum queued requests, and maximum pending reads, on a leader. Further requests are redirected. */
 const MAX_WAITING = 1000;
 
 export function onRequest(s: Server, client: Address, m: Request, now: Micros, out: RaftEffect[]): void {
@@ -24,14 +24,14 @@ export function onRequest(s: Server, client: Address, m: Request, now: Micros, o
   else l.queue.push({ client, session, sequence, operation });
 }
 
-/** Says that a request which has just come waits still. */
+/** Reports a new request that is still queued. */
 export function noteIfQueued(s: Server, { session, sequence }: Request, out: RaftEffect[]): void {
   const queue = s.leadership?.queue ?? [];
   if (queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });
 }
 
-// RQ2: the session table knows the result.
+// RQ2: answers a duplicate request from the session table. Returns whether it was a duplicate.
 function answeredBefore(s: Server, client: Address, m: Request, out: RaftEffect[]): boolean {
   const last = s.machine.session(m.session);
   if (last === undefined || m.sequence > last.sequence) return false;
@@ -40,14 +40,14 @@ function answeredBefore(s: Server, client: Address, m: Request, out: RaftEffect[
   return true;
 }
 
-// RR3: any server, with how far it is behind what it has heard of.
+// RR3: any server can serve a stale read, and reports how far it lags behind its log.
 function answerStale(s: Server, client: Address, m: Request, out: RaftEffect[]): void {
   const { session, sequence } = m;
   out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
   reply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, 'stale', s.log.last() - s.appliedIndex, out);
 }
 
-// RR1: what is committed now is known once an entry of this term is. RR2: a lease confirms at once.
+// RR1: the commit index is reliable only once an entry of this term is committed. RR2: a lease confirms the read immediately.
 function onRead(
   s: Server,
   l: Leadership,
@@ -65,14 +65,14 @@ function onRead(
   out.push({ kind: 'read', session, sequence, index, ...how });
 }
 
-/** RR1: one round of heartbeats for all reads that wait; what a majority has answered is confirmed; then it is answered when it is applied. */
+/** RR1: pending reads share one heartbeat round. A read is served once a majority has acknowledged its round and its index is applied. */
 export function answerReads(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   if (l.reads.length === 0) return;
   confirmReads(s, l, out);
   const open = l.reads.filter((r) => !r.confirmed);
   if (open.length > 0 && open.every((r) => r.round > l.round)) {
     sendHeartbeats(s, l, now, out);
-    confirmReads(s, l, out); // of one server it is a majority by itself
+    confirmReads(s, l, out); // In a single-server cluster, the leader alone is a majority.
   }
   const ready = (r: Read): boolean => r.confirmed && s.appliedIndex >= r.index;
   for (const r of l.reads) {

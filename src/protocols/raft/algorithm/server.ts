@@ -1,4 +1,4 @@
-// The state of one server: everything that the protocol remembers between two inputs, and how it is copied. `step.ts` is what changes it.
+// The state that a Raft server keeps between inputs. `step.ts` updates it.
 import type { ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Operation } from '../../common/entry.ts';
 import type { Machine } from '../../common/machine.ts';
@@ -7,70 +7,73 @@ import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** Mutable, with one owner; copy with `cloneServer`. */
+/** Mutable; do not share. Copy with `cloneServer`. */
 export interface Server {
   readonly id: NodeId;
   settings: RaftSettings;
-  /** RP2: why its disk cannot be trusted; then it takes no part. */
+  /** RP2: the reason why the disk cannot be trusted, or null. A damaged server does not participate. */
   readonly damage: string | null;
-  /** Rows that recovery read; for the note at the start. */
+  /** Number of records read during recovery, reported in the `restart` note. */
   readonly replayed: number;
-  /** RP1: on disk, or on its way there. `votedFor` 0: nobody in this term. */
+  /** RP1: persistent state, which may not be synced yet. `votedFor` is 0 if the server has not voted in this term. */
   term: number;
   votedFor: NodeId;
   readonly log: RaftLog;
   role: 'follower' | 'candidate' | 'leader';
-  /** Whom it believes to lead in this term; 0: nobody. */
+  /** The known leader of this term, or 0 if none. */
   leader: NodeId;
-  /** When it last heard the leader of its term, on its own clock; null: never since it came up. */
+  /** Local time of the last contact from the leader; null if there was none since startup. */
   heardAt: Micros | null;
-  /** RR2: it has restarted, and what it had heard is forgotten: until then it votes for nobody. */
+  /** RR2: the server grants no votes until this time, because it forgot its lease grant in a restart. */
   barredUntil: Micros;
-  /** RM8: a leader has told it that it is no member at this committed index. */
+  /** RM8: the committed index as of which a leader reported that this server is not a member. */
   removedAt: Slot | null;
-  /** The election in which it is a candidate. `votes`: who is for it, by bits. With `pre` it is a follower still (RE6). */
+  /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
   leadership: Leadership | null;
   commitIndex: Slot;
   appliedIndex: Slot;
   readonly machine: Machine;
-  /** Whom to answer when a request is applied here. */
+  /** The client to reply to when each session's request is applied. */
   readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
-  /** The newest snapshot: its own once it is synced, or one installed. `taking`: the one that is being serialised or written. */
+  /** `snapshot` is the newest synced or installed snapshot. `taking` is being serialized or written. */
   snapshot: Snapshot | null;
   taking: Snapshot | null;
 }
 
-/** What a leader keeps beside. Gone when it resigns. */
+/** Leader-only state, discarded when the leader steps down. */
 export interface Leadership {
-  /** RC2: the first entry of its own term. */
+  /** RC2: index of the first entry in the leader's term. */
   readonly first: Slot;
-  /** RC1: how far its own log is synced. */
+  /** RC1: the leader's own log is synced through this index. */
   synced: Slot;
-  /** The other voters, new servers that catch up (RM6), and those that leave, until that is committed (RM8). */
+  /**
+   * Replication state for the other voters, for new servers that are catching up (RM6), and for removed servers until the removal is
+   * committed (RM8).
+   */
   readonly followers: Map<NodeId, Follower>;
-  /** Requests not appended yet, in order of arrival; those that are, by session, until they are applied. */
+  /** `queue` holds requests not yet appended, in arrival order. `inFlight` tracks appended requests by session until they are applied. */
   queue: Asked[];
   readonly inFlight: Map<SessionId, number>;
-  /** RR1: the number of the last round of heartbeats, and the reads that wait. */
+  /** RR1: the latest heartbeat round, and the pending reads. */
   round: number;
   reads: Read[];
   change: MembershipChange | null;
   transfer: Transfer | null;
-  /** RT3: it has sent TimeoutNow in this term. */
+  /** RT3: true once the leader has sent TimeoutNow in this term. */
   leaseGivenUp: boolean;
-  /** RT4: it begins no transfer to the preferred leader before this time. */
+  /** RT4: earliest time for a transfer to the preferred leader. */
   preferAfter: Micros;
 }
 
-/** RM6: a change that is asked for and not in the log yet. A value. */
+/** RM6: a requested change that is not in the log yet. Immutable. */
 export interface MembershipChange {
   readonly members: readonly NodeId[];
-  /** The round of catching up: its number, the index that ends it, and when it began. Null: the new servers have caught up. */
+  /** The current catch-up round: its number, target index and start time. Null once the new servers have caught up. */
   readonly round: { readonly number: number; readonly goal: Slot; readonly since: Micros } | null;
 }
 
-/** RT1: a transfer of leadership that is under way. A value. */
+/** RT1: a leadership transfer in progress. Immutable. */
 export interface Transfer {
   readonly to: NodeId;
   readonly why: 'asked' | 'preferred' | 'removed';
@@ -78,24 +81,27 @@ export interface Transfer {
   readonly sent: boolean;
 }
 
-/** What the leader knows of another server. */
+/** The leader's view of one follower's replication progress. */
 export interface Follower {
   /** The next entry to send. */
   next: Slot;
-  /** Where what it has not confirmed begins: sent again from here. */
+  /** The first unacknowledged index, where a resend starts. */
   from: Slot;
-  /** Up to here its log is the leader's, and synced. */
+  /** The follower's log matches the leader's and is synced through this index. */
   match: Slot;
-  /** When entries, or a snapshot, were last sent. */
+  /** Time when entries or a snapshot were last sent. */
   sentAt: Micros;
-  /** RL4: entries were sent again after a refusal, and not confirmed since: further refusals say nothing new. */
+  /** RL4: true if entries were resent after a rejection and are still unacknowledged, so further rejections are redundant. */
   repaired: boolean;
-  /** RL2: it did not confirm in time, and has not answered since: one message at a time will do. `held`: that one is on its way. */
+  /**
+   * RL2: `silent` is true after a timeout until the follower replies, and limits it to one message at a time. `held` is true while that
+   * message is in flight.
+   */
   silent: boolean;
   held: boolean;
-  /** RS2: a snapshot is on its way. */
+  /** RS2: true while a snapshot is in flight. */
   installing: boolean;
-  /** When it last answered, the highest round that it answered, and the latest sending time, all on the leader's clock. */
+  /** Time of the last reply, the highest acknowledged round, and the latest acknowledged send time. Times are on the leader's clock. */
   heardAt: Micros;
   round: number;
   ackedAt: Micros;
@@ -108,7 +114,7 @@ export interface Asked {
   readonly operation: Operation;
 }
 
-/** RR1: answered when it is confirmed and `index` is applied. */
+/** RR1: a pending read, served once it is confirmed and `index` is applied. */
 export interface Read extends Asked {
   readonly mode: 'quorum' | 'leader-lease' | 'follower-lease';
   readonly index: Slot;
@@ -116,7 +122,7 @@ export interface Read extends Asked {
   confirmed: boolean;
 }
 
-/** A follower whose log is taken to be the leader's up to `next`, until it says otherwise. */
+/** Creates progress state that assumes the follower's log matches the leader's before `next`. */
 export const makeFollower = (next: Slot, now: Micros): Follower => ({
   next,
   from: next,
@@ -131,7 +137,7 @@ export const makeFollower = (next: Slot, now: Micros): Follower => ({
   ackedAt: -1,
 });
 
-/** The highest value that a majority has reached, by what each member has. RM3: in a joint configuration, a majority of each side. */
+/** Returns the highest value that a majority has reached. RM3: a joint configuration needs a majority of each side. */
 export function reachedByMajority(s: Server, of: (member: NodeId) => number): number {
   const { members, old } = s.log.configuration();
   return Math.min(majorityValue(members, of), old === null ? Infinity : majorityValue(old, of));
@@ -139,14 +145,14 @@ export function reachedByMajority(s: Server, of: (member: NodeId) => number): nu
 
 export const othersOf = (s: Server): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);
 
-/** RM7, RM8: a voter may start elections; so may a server whose removal is not committed, as far as it knows. */
+/** RM7, RM8: voters may start elections, and so may a server that does not know its removal to be committed. */
 export function mayCampaign(s: Server): boolean {
   const c = s.log.configuration();
   if (s.removedAt !== null && c.index <= s.removedAt) return false;
   return isVoter(c, s.id) || (c.index > s.commitIndex && isVoter(s.log.configurationAt(c.index - 1), s.id));
 }
 
-/** RM4: whether the latest configuration is committed and not joint, and no change waits. */
+/** RM4: whether the latest configuration is committed and not joint, and no change is pending. */
 export function isSettled(s: Server, l: Leadership): boolean {
   const { index, old } = s.log.configuration();
   return l.change === null && old === null && index <= s.commitIndex;

@@ -1,36 +1,35 @@
-// What a server is told about the cluster and its own timing: the settings of Multi-Paxos that mean something here. And the rules that can be
-// turned off, to see which check notices.
+// Raft settings: the applicable Multi-Paxos settings, plus rule switches that show which invariant check detects each bug.
 import type { Settings, Broken } from '../../paxos/algorithm/settings.ts';
 
 export type RaftSettings = Pick<
   Settings,
   | 'members'
-  /** RE1: a time-out is drawn from [T, 2T). */
+  /** RE1: the election timeout is drawn from [T, 2T). */
   | 'electionTimeoutMicros'
   | 'heartbeatMicros'
   | 'resendMicros'
-  /** RE6. */
+  /** RE6: run a pre-vote before an election. */
   | 'preVote'
-  /** RE7, RE8. */
+  /** RE7, RE8: a leader steps down without a quorum, and servers with a live leader deny votes. */
   | 'checkQuorum'
-  /** RL1: entries that a leader may have open, and commands in one entry at most. */
+  /** RL1: maximum uncommitted entries, and maximum commands per entry. */
   | 'window'
   | 'batchSize'
-  /** RS1: a snapshot every so many applied entries (0: none). */
+  /** RS1: applied entries between snapshots; 0 disables snapshots. */
   | 'checkpointEvery'
   | 'checkpointMode'
   | 'serialiseMicrosPerKib'
-  /** RR2: how long a lease lasts (0: none), and the bound on a clock's rate. */
+  /** RR2: lease duration (0 disables leases), and the bound on clock drift. */
   | 'leaseMicros'
   | 'driftBoundPpm'
-  /** RT4. */
+  /** RT4: the server that should lead whenever it can. */
   | 'preferredLeader'
 > & {
-  /** Rules turned off. Empty in a world that claims to be Raft. */
+  /** Disabled rules. Empty for correct Raft. */
   readonly broken: Broken<RaftSwitch>;
 };
 
-/** Name → what is broken, in one sentence. */
+/** Maps each switch name to a one-sentence description of the broken rule. */
 export const RAFT_SWITCHES = {
   'vote-twice': 'A server votes again in a term in which it has voted (rule RE3 off).',
   'any-log': 'A server votes for a candidate whose log is behind its own (rule RE4 off).',

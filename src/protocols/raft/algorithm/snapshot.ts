@@ -1,4 +1,4 @@
-// Snapshots (RS1, RS2): the state machine and the session table at an applied index, in place of the log up to there.
+// A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (RS1, RS2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { checkpointBytes } from '../../paxos/algorithm/checkpoint.ts';
 import type { MachineDump } from '../../common/machine.ts';
@@ -8,25 +8,25 @@ import type { InstallSnapshot, RaftOutgoing } from './messages.ts';
 import type { Server } from './server.ts';
 import { answerInstalled, confirm } from './replies.ts';
 
-/** A value: shared by disk, memory and messages. */
+/** Immutable; shared by disk, memory and messages. */
 export interface Snapshot {
-  /** The last entry that it covers, and that entry's term. */
+  /** Index and term of the last entry that the snapshot covers. */
   readonly index: Slot;
   readonly term: number;
-  /** RM1: the latest configuration among the entries that it covers. */
+  /** RM1: the latest configuration among the covered entries. */
   readonly configuration: RaftConfiguration;
   readonly state: MachineDump;
   /** The state's digest at `index`. */
   readonly digest: number;
-  /** Its size on disk and on the network. */
+  /** Size on disk and on the network. */
   readonly bytes: number;
 }
 
-// Serialising takes time by size, and so does putting one in place.
+// Time to serialize or install a snapshot, proportional to its size.
 const costOf = ({ settings }: Server, { bytes }: Snapshot): Micros =>
   Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
 
-/** RS1: each server takes its own, when enough has been applied since the last. */
+/** RS1: starts a snapshot once enough entries have been applied since the last one. Each server decides independently. */
 export function takeDueSnapshot(s: Server, out: RaftEffect[]): void {
   const { checkpointEvery, checkpointMode } = s.settings;
   if (checkpointEvery === 0 || s.taking !== null || s.appliedIndex - (s.snapshot?.index ?? 0) < checkpointEvery) return;
@@ -47,7 +47,7 @@ export function takeDueSnapshot(s: Server, out: RaftEffect[]): void {
   out.push({ kind: 'timer', timer: 'checkpoint', min: cost, max: cost });
 }
 
-/** It is serialised: to the disk with it. */
+/** Writes the snapshot to disk once serialization has finished. */
 export function onSnapshotTimer(s: Server, out: RaftEffect[]): void {
   const { taking } = s;
   if (taking === null) return;
@@ -60,7 +60,7 @@ function write(s: Server, snapshot: Snapshot, then: readonly RaftOutgoing[], out
   out.push({ kind: 'write', record, then: [...then, { to: s.id, message: { type: 'SnapshotSaved', snapshot } }] });
 }
 
-/** RS1: only a snapshot that is synced takes the log's place. */
+/** RS1: the log is compacted only after the snapshot is synced. */
 export function onSnapshotSaved(s: Server, snapshot: Snapshot, out: RaftEffect[]): void {
   if (s.taking?.index === snapshot.index) s.taking = null;
   if (snapshot.index < (s.snapshot?.index ?? 0)) return;
@@ -70,7 +70,7 @@ export function onSnapshotSaved(s: Server, snapshot: Snapshot, out: RaftEffect[]
   out.push({ kind: 'truncate', index: snapshot.index });
 }
 
-/** RS2: what it covers is committed. Entries behind it stay where the log agrees with it, and go otherwise. */
+/** RS2: treats the covered entries as committed. Later entries are kept only if the log matches the snapshot. */
 export function installSnapshot(s: Server, from: Address, m: InstallSnapshot, out: RaftEffect[]): void {
   const { snapshot } = m;
   const { index, term, digest } = snapshot;

@@ -1,5 +1,5 @@
-// One input, one pure step: (server, input, time) → effects. Each input changes the part of the state that it concerns; then everything that has
-// become possible is done.
+// Raft as one deterministic function of server, input and time. Each input goes to its handler, and then `advanceServer` makes any progress
+// that became possible.
 import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
 import type { AppliedResult } from '../../paxos/algorithm/effects.ts';
@@ -16,7 +16,7 @@ import { reachedByMajority, type Server } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
 import { onTimeoutNow, onTransfer, onTransferTick, progressTransfer } from './transfer.ts';
 
-/** Handles one input. `now` is the server's own clock. Returns the effects in the order in which they must be carried out. */
+/** Handles one input and returns the effects in execution order. `now` is the server's local time. */
 export function step(s: Server, input: RaftInput, now: Micros): RaftEffect[] {
   const out: RaftEffect[] = [];
   if (s.damage !== null && input.kind !== 'start') {
@@ -53,7 +53,7 @@ function handle(s: Server, input: RaftInput, now: Micros, out: RaftEffect[]): vo
   }
 }
 
-// RP1: what recovery found is told first. RR2: what it had answered its leader is forgotten: it waits one whole lease.
+// RP1: reports the recovery result first. RR2: a restarted server has forgotten its lease grant, so it waits a full lease period.
 function start(s: Server, isNew: boolean, now: Micros, out: RaftEffect[]): void {
   out.push({ kind: 'restart', replayed: s.replayed, term: s.term, applied: s.appliedIndex, damage: s.damage });
   if (s.damage !== null) return;
@@ -84,7 +84,7 @@ function onMessage(s: Server, from: Address, m: RaftMessage, now: Micros, out: R
       return onRequest(s, from, m, now, out);
     case 'Reply':
     case 'Redirect':
-      return; // for clients
+      return; // Only clients receive these messages.
     default:
       return assertNever(m);
   }
@@ -105,7 +105,7 @@ function onTimer(s: Server, timer: RaftTimer, now: Micros, out: RaftEffect[]): v
   }
 }
 
-// RE7: a leader that has heard of no majority for a time-out resigns.
+// RE7: a leader steps down after a timeout without replies from a majority.
 function onHeartbeatTimer(s: Server, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
@@ -115,13 +115,13 @@ function onHeartbeatTimer(s: Server, now: Micros, out: RaftEffect[]): void {
   onTransferTick(s, l, now, out);
 }
 
-// RE2, RL2: what has not been answered is sent again.
+// RE2, RL2: resends unanswered messages.
 function onResendTimer(s: Server, now: Micros, out: RaftEffect[]): void {
   if (s.leadership === null && s.candidacy === null) return;
   const { resendMicros } = s.settings;
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
   if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
-  // Before its own vote is synced nobody has been asked.
+  // No vote request is sent before the candidate's own vote is synced.
   else if (s.candidacy!.votes !== 0) askForVotes(s, out);
 }
 
@@ -138,7 +138,7 @@ function doWhatIsPossible(s: Server, now: Micros, out: RaftEffect[]): void {
   progressTransfer(s, l, now, out);
 }
 
-/** RC3: committed entries take effect in the order of the log. */
+/** RC3: applies committed entries in log order. */
 function applyCommitted(s: Server, now: Micros, out: RaftEffect[]): void {
   while (s.appliedIndex < s.commitIndex) {
     const slot = ++s.appliedIndex;

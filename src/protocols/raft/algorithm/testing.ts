@@ -1,4 +1,4 @@
-// For the tests of this folder: a server driven by hand, one input at a time, and short ways to read what it wants done.
+// Test helpers for driving a Raft server one input at a time and inspecting its effects.
 import type { Entry } from '../../common/entry.ts';
 import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from './effects.ts';
 import type { LogEntry } from './log.ts';
@@ -39,17 +39,17 @@ export const put = (value: string, session = 101_000, sequence = 1): Entry => ({
   commands: [{ session, sequence, operation: { op: 'put', key: 'x', value } }],
 });
 
-/** A log with an entry of each of these terms; what an entry says follows from its index and term. */
+/** Builds a log with one entry per given term. Each value is derived from the entry's index and term. */
 export const logOf = (...terms: number[]): LogEntry[] => terms.map((term, i) => ({ term, entry: put(`${i + 1}.${term}`, 101_000, i + 1) }));
 
-/** The records of a server whose log has these terms. */
+/** Builds the disk records of a server whose log has these terms. */
 export const recordsOf = (id: number, term: number, ...terms: number[]): RaftRecord[] => [
   { type: 'identity', node: id, incarnation: 1 },
   { type: 'term', term, votedFor: 0 },
   ...logOf(...terms).map((e, i): RaftRecord => ({ type: 'append', index: i + 1, ...e })),
 ];
 
-/** A server that comes up with these records, or a new one. */
+/** Starts a server from these disk records, or as a new server by default. */
 export function up(id: number, change: Change = {}, records: readonly RaftRecord[] = recordsOf(id, 0)): Server {
   const server = recoverServer(id, settings(change), records, null);
   step(server, { kind: 'start', isNew: records.length <= 2 }, 0);
@@ -62,31 +62,30 @@ export const fire = (s: Server, timer: RaftTimer, now = 0): RaftEffect[] => step
 
 type Said<T extends RaftMessageType> = Extract<RaftMessage, { readonly type: T }>;
 
-/** Messages of the type that leave at once. */
+/** Returns the messages of this type that are sent immediately. */
 export const sends = <T extends RaftMessageType>(effects: readonly RaftEffect[], type: T): { to: number; message: Said<T> }[] =>
   effects.flatMap((e) => (e.kind === 'send' && e.message.type === type ? [{ to: e.to, message: e.message as Said<T> }] : []));
 
-/** Messages of the type that wait for a sync. */
+/** Returns the messages of this type that wait for a sync. */
 export const waits = <T extends RaftMessageType>(effects: readonly RaftEffect[], type: T): { to: number; message: Said<T> }[] =>
   effects.flatMap((e) =>
     e.kind === 'write' ? e.then.flatMap((o) => (o.message.type === type ? [{ to: o.to, message: o.message as Said<T> }] : [])) : [],
   );
 
-/** What it writes. */
 export const writes = (effects: readonly RaftEffect[]): RaftRecord[] =>
   effects.flatMap((e) => (e.kind === 'write' && e.record !== null ? [e.record] : []));
 
 export const notes = <K extends RaftNote['kind']>(effects: readonly RaftEffect[], kind: K): Extract<RaftNote, { readonly kind: K }>[] =>
   effects.flatMap((e) => (e.kind === kind ? [e as Extract<RaftNote, { readonly kind: K }>] : []));
 
-/** The server starts an election, its disk is quick, and these vote for it. Returns what it does as a leader. */
+/** Runs an election with an instant sync and votes from `by`. Returns the effects of those votes. */
 export function elect(s: Server, by: readonly number[] = [2], now = 0): RaftEffect[] {
   const own = waits(fire(s, 'election', now), 'Vote')[0]!.message;
   say(s, s.id, own, now);
   return by.flatMap((from) => say(s, from, { type: 'Vote', term: s.term, election: s.term, pre: false, granted: true }, now));
 }
 
-/** What a follower answers when it has everything up to the index. */
+/** Builds a follower's acknowledgment of all entries through `match`. */
 export const has = (s: Server, match: number, round = 0, sentAt = 0): RaftMessage => ({
   type: 'AppendReply',
   term: s.term,
@@ -96,7 +95,7 @@ export const has = (s: Server, match: number, round = 0, sentAt = 0): RaftMessag
   refused: null,
 });
 
-/** Entries from the leader of the term, behind one at `prevIndex`. */
+/** Builds an AppendEntries message whose entries follow `prevIndex`. */
 export const append = (
   term: number,
   prevIndex: number,
@@ -116,11 +115,13 @@ export const append = (
 
 export const termsIn = (s: Server): number[] => s.log.from(s.log.floor + 1, 1000).map((e) => e.term);
 
-/** Servers with instant disks and an instant network. The first three are the members unless `change` names others; n1 leads. */
+/**
+ * A test cluster with instant disks and network. The first three servers are the members unless `overrides` says otherwise, and n1 leads.
+ */
 export class Cluster {
   readonly servers: Server[];
   readonly disks: RaftRecord[][];
-  /** Messages from and to these are lost. */
+  /** Messages to and from these servers are dropped. */
   cut: readonly number[] = [];
   now = 0;
 
@@ -134,7 +135,7 @@ export class Cluster {
     return this.servers[id - 1]!;
   }
 
-  /** One input, and all messages that follow from it. Returns the effects of all servers. */
+  /** Delivers an input and all resulting messages. Returns the effects of all servers. */
   tell(id: number, input: RaftInput): RaftEffect[] {
     const all: RaftEffect[] = [];
     const queue: [number, RaftInput][] = [[id, input]];
@@ -150,7 +151,7 @@ export class Cluster {
     return all;
   }
 
-  /** The timer fires, so much later. */
+  /** Advances the clock by `after` and fires the timer. */
   fire(id: number, timer: RaftTimer, after = 0): RaftEffect[] {
     this.now += after;
     return this.tell(id, { kind: 'timer', timer });

@@ -1,4 +1,3 @@
-// Leadership transfer, rule by rule.
 import { expect, it } from 'vitest';
 import type { RaftEffect } from './effects.ts';
 import { leaseUntil } from './leases.ts';
@@ -12,7 +11,7 @@ function write(c: Cluster): void {
   c.tell(1, { kind: 'message', from: 101, message });
 }
 
-it('[RT1] the target gets the log first; only another member can be the target, and one at a time', () => {
+it('[RT1] replicates the log to the target first, and allows one transfer at a time and only to another member', () => {
   const c = new Cluster(4);
   c.cut = [2];
   write(c);
@@ -21,14 +20,14 @@ it('[RT1] the target gets the log first; only another member can be the target, 
   expect([stages(c.fire(1, 'resend', T / 2)), c.leaders()]).toEqual([['sent'], [2]]);
 });
 
-it('[RT2] neither pre-vote, quorum check nor a lease holds the election up; an old TimeoutNow starts none', () => {
+it('[RT2] pre-vote, the quorum check and leases do not delay the election, and a stale TimeoutNow is ignored', () => {
   const c = new Cluster(3, { preVote: true, checkQuorum: true, leaseMicros: T });
   transfer(c, 3);
   expect(c.leaders()).toEqual([3]);
   expect(notes(say(c.at(2), 1, { type: 'TimeoutNow', term: 1 }), 'start-election')).toEqual([]);
 });
 
-it('[RT1] [RT3] after a failed transfer commands go on, and the lease does not come back', () => {
+it('[RT1] [RT3] after a failed transfer, commands resume but the lease stays revoked', () => {
   const c = new Cluster(3, { leaseMicros: T });
   const lease = (): number => leaseUntil(c.at(1), c.at(1).leadership!, c.now);
   expect(lease()).toBe(T);
@@ -40,7 +39,7 @@ it('[RT1] [RT3] after a failed transfer commands go on, and the lease does not c
   expect([c.at(1).commitIndex, lease()]).toEqual([2, 0]);
 });
 
-it('[RT4] the preferred leader takes over when it answers', () => {
+it('[RT4] the preferred leader takes over once it responds', () => {
   const c = new Cluster(3, { preferredLeader: 3 });
   c.cut = [3];
   expect(stages(c.fire(1, 'heartbeat', T))).toEqual([]);
@@ -49,7 +48,7 @@ it('[RT4] the preferred leader takes over when it answers', () => {
   expect([c.leaders(), stages(c.fire(3, 'heartbeat', T))]).toEqual([[3], []]);
 });
 
-it('[RE9] an election that an operator forces replaces a live leader, unless a lease holds the voters', () => {
+it('[RE9] an operator-forced election replaces a live leader unless a lease binds the voters', () => {
   for (const [leaseMicros, leader] of [
     [0, 3],
     [T, 1],

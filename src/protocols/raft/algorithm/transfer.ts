@@ -1,4 +1,4 @@
-// Leadership transfer (RT1–RT4): on command, to the preferred leader, and by a leader that is removed (RM7).
+// Leadership transfer (RT1–RT4): on request, to the preferred leader, or from a removed leader (RM7).
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { isVoter } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
@@ -7,10 +7,10 @@ import { MAX_ENTRIES, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
 import { isSettled, othersOf, type Leadership, type Server, type Transfer } from './server.ts';
 
-/** RT4: election time-outs to wait after a transfer has failed. Each attempt holds up the clients for one. */
+/** RT4: election timeouts to wait after a failed transfer. Each attempt can stall clients for one timeout. */
 const RETRY_TIMEOUTS = 10;
 
-/** RT1: an operator names the next leader. */
+/** RT1: handles an operator's transfer request. */
 export function onTransfer(s: Server, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l !== null && mayTransfer(s, l, to)) begin(l, to, 'asked', now, out);
@@ -19,7 +19,7 @@ export function onTransfer(s: Server, to: NodeId, now: Micros, out: RaftEffect[]
 
 const mayTransfer = (s: Server, l: Leadership, to: NodeId): boolean => l.transfer === null && isSettled(s, l) && othersOf(s).includes(to);
 
-// RT4: only to a server that answers and keeps up, since clients wait during a transfer.
+// RT4: transfers only to a responsive, nearly caught-up server, because clients wait during a transfer.
 function transferToPreferred(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   const { preferredLeader: to, electionTimeoutMicros } = s.settings;
   if (to === 0 || now < l.preferAfter || !mayTransfer(s, l, to)) return;
@@ -32,7 +32,7 @@ function begin(l: Leadership, to: NodeId, why: Transfer['why'], now: Micros, out
   out.push({ kind: 'hand-over', stage: 'begun', to, why });
 }
 
-/** RT1: TimeoutNow leaves when the whole log is committed and the target has it. RM7: a removed leader picks the member that has most. */
+/** RT1: sends TimeoutNow once the whole log is committed and the target has it. RM7: a removed leader picks the most up-to-date member. */
 export function progressTransfer(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   if (l.transfer === null && isSettled(s, l) && !isVoter(s.log.configuration(), s.id)) {
     const best = othersOf(s).reduce((a, b) => (l.followers.get(b)!.match > l.followers.get(a)!.match ? b : a));
@@ -44,12 +44,12 @@ export function progressTransfer(s: Server, l: Leadership, now: Micros, out: Raf
   l.transfer = { ...l.transfer, sent: true };
   l.leaseGivenUp = !s.settings.broken.has('lease-after-transfer');
   out.push({ kind: 'hand-over', stage: 'sent', to, why });
-  if (why === 'removed') sendHeartbeats(s, l, now, out); // its last: they tell that the change is committed
+  if (why === 'removed') sendHeartbeats(s, l, now, out); // The final heartbeats announce that the change is committed.
   out.push({ kind: 'send', to, message: { type: 'TimeoutNow', term: s.term } });
   if (why === 'removed') resign(s, 'removed', out);
 }
 
-/** At each heartbeat. RT1: a transfer is given up after an election time-out. */
+/** Runs on every heartbeat. RT1: aborts a transfer after one election timeout. */
 export function onTransferTick(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
   const T = s.settings.electionTimeoutMicros;
   if (l.transfer === null) return transferToPreferred(s, l, now, out);
@@ -61,7 +61,7 @@ export function onTransferTick(s: Server, l: Leadership, now: Micros, out: RaftE
   if (why === 'removed') resign(s, 'removed', out);
 }
 
-/** RT2: an election at once, without a pre-vote. */
+/** RT2: starts an election immediately, without a pre-vote. */
 export function onTimeoutNow(s: Server, m: TimeoutNow, now: Micros, out: RaftEffect[]): void {
   if (m.term === s.term) startElection(s, false, 'transfer', now, out);
   else out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'stale' });

@@ -1,4 +1,4 @@
-// Raft's checks as keyframes and restored runs use them. That they notice broken rules is tested in `../search/raft-seeds.test.ts`.
+// Tests the Raft checks with keyframes and restored runs. Detection of broken rules is tested in `../search/raft-seeds.test.ts`.
 import { expect, it } from 'vitest';
 import { Chunked } from '../../../base/chunked.ts';
 import { writeGraph } from '../../../base/graph-text.ts';
@@ -25,7 +25,7 @@ function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)
   return checks;
 }
 
-it('a clone stays as it was, and the checks do not grow with the run', () => {
+it('a clone stays unchanged, and the checks use bounded memory', () => {
   const world = makeWorld<Raft>({ config }, RAFT);
   const checks = runTo(160, world);
   const copy = checks.clone();
@@ -36,7 +36,7 @@ it('a clone stays as it was, and the checks do not grow with the run', () => {
   expect(textOf(checks).length).toBeLessThan(1.3 * before.length);
 });
 
-it('a run that begins with the disks of another is checked without a false alarm', () => {
+it('a run that starts from the disks of another run reports no false violation', () => {
   const former = makeWorld<Raft>({ config }, RAFT);
   runTo(35, former);
   const disks = former.nodes.map(({ disk }) => Array.from({ length: disk.durable }, (_, i) => disk.rows.get(i)!));

@@ -1,5 +1,5 @@
-// The five safety properties of Raft (figure 3 of the paper), and I10 for reads, outside the protocol: they see what is written, sent and announced,
-// never a server's own bookkeeping. What grows with the run is shared between clones, and let go when every server has it in a snapshot.
+// Checks Raft's five safety properties (Figure 3 of the paper) and I10 for reads, using only writes, sent messages and notes, never a
+// server's internal state. Data that grows with the run is shared between clones and discarded once every server has it in a snapshot.
 import { Chunked } from '../../../base/chunked.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
 import { printEntry, sameEntry, type Entry } from '../../common/entry.ts';
@@ -13,15 +13,15 @@ import { cloneWritten, entryAt, lastOf, readableRecords, readLog, termAt, writeT
 import { Reads } from '../../../core/checks/reads.ts';
 import { finding, RAFT_CHECK_TITLES, type Finding, type Tried } from '../../../core/checks/wording.ts';
 
-/** An entry that a leader has committed. A value. */
+/** An entry that a leader has committed. Immutable. */
 export interface Committed extends LogEntry {
-  /** The leader that committed it first, and that leader's term. */
+  /** The leader that first committed the entry, and that leader's term. */
   readonly by: NodeId;
   readonly inTerm: number;
   readonly event: EventNumber;
 }
 
-/** What stands at an index in a term, wherever that is; and the term of the entry before it. */
+/** An entry seen in any log at a given index and term, with the term of the preceding entry. */
 interface Known extends LogEntry {
   readonly before: number;
 }
@@ -32,38 +32,38 @@ interface Applied {
   readonly by: NodeId;
 }
 
-/** An election that was won, and the highest term that had a leader by then. */
+/** A won election, and the highest term that had a leader at that point. */
 interface Elected {
   readonly term: number;
   readonly node: NodeId;
   readonly highest: number;
 }
 
-/** What is known of one server. */
+/** The observed state of one server. */
 interface Watched {
   log: WrittenLog;
-  /** The term in which it leads by its own account; 0: it does not lead. */
+  /** The term in which the server claims to lead, or 0 if it does not. */
   leads: number;
   applied: Slot;
-  /** Up to here it has a snapshot that is synced. */
+  /** Index of the server's newest synced snapshot. */
   saved: Slot;
 }
 
 const said = ({ term, entry }: LogEntry): string => `${printEntry(entry)} of term ${term}`;
 
-/** All checks of one run. One owner; `clone()` goes with the world's. Made before the world's first event. */
+/** All Raft checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
 export class RaftChecks {
   private counts: Tried = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
   private servers: Watched[];
   private elections = new Chunked<Elected>();
-  /** These three by index. */
+  /** `known`, `committed` and `applied` are keyed by log index. */
   private known = new Chunked<readonly Known[]>();
   private committed = new Chunked<Committed>();
   private applied = new Chunked<Applied>();
   private reads = new Reads();
-  /** The index of the newest snapshot that the run began with: what came before it is not known. */
+  /** Index of the newest snapshot on the initial disks. Earlier entries are unknown. */
   private base: Slot = 0;
-  /** What the event being looked at violates. */
+  /** Violations found in the current event. */
   private found: Finding[] = [];
 
   constructor(world: World<Raft>) {
@@ -77,15 +77,15 @@ export class RaftChecks {
     this.reads.assumeState(snapshot.index, snapshot.state.items);
   }
 
-  /** How often each check has been tried: `{ R1: 812, … }`. */
+  /** Number of times that each check has run: `{ R1: 812, … }`. */
   get tried(): Readonly<Record<string, number>> {
     return this.counts;
   }
 
-  /** Sees one event just executed in `world`; returns the first property that does not hold. */
+  /** Checks the event just executed in `world` and returns the first violation, if any. */
   observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
     const { number, actor, notes, noteActors, worldNotes } = record;
-    // What the disks that the run begins with break by themselves is told at its first event.
+    // Violations already present on the initial disks are reported at the first event.
     if (number > 0 && this.found.length > 0) this.found = [];
     for (const n of worldNotes) {
       if (n.kind === 'added') this.servers.push(watch(readLog(world.node(n.node).disk)));
@@ -94,28 +94,28 @@ export class RaftChecks {
     this.onWritten(record);
     for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!, number);
     for (const flight of record.sent) if (flight.sentBy === number) this.onSend(flight, number);
-    // Last: a server whose disk is full stops in the middle of an event.
+    // Crashes are handled last, because a server with a full disk stops in the middle of an event.
     for (const n of worldNotes)
       if (n.kind === 'crashed') Object.assign(this.server(n.node), { leads: 0, log: readLog(world.node(n.node).disk) });
     return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
   }
 
-  /** All that the last event violates, in the order in which it was found. */
+  /** Returns all violations of the last event, in the order found. */
   allFound(event: EventNumber): readonly Violation[] {
     return this.found.map((f) => ({ ...f, event }));
   }
 
-  /** What is committed at the index. Undefined where nothing is, or only snapshots hold it. */
+  /** Returns the entry committed at `index`, or undefined if there is none or only snapshots contain it. */
   chosen(index: Slot): Committed | undefined {
     return this.committed.get(index);
   }
 
-  /** The highest index that is committed. */
+  /** Returns the highest committed index. */
   lastChosen(): Slot {
     return Math.max(this.committed.length - 1, this.base);
   }
 
-  /** How far the server has announced that it applied since it came up. */
+  /** Returns the applied index that the server has reported since it started. */
   appliedBy(node: NodeId): Slot {
     return this.server(node).applied;
   }
@@ -207,7 +207,7 @@ export class RaftChecks {
     for (const table of [this.known, this.committed, this.applied]) table.forget(everywhere);
   }
 
-  // R1.
+  // R1: Election Safety.
   private checkOneLeader(node: NodeId, term: number): void {
     this.counts.R1!++;
     if (this.server(node).leads === term) return;
@@ -222,7 +222,7 @@ export class RaftChecks {
     elections.push({ term, node, highest: Math.max(term, elections.get(elections.length - 1)?.highest ?? 0) });
   }
 
-  // R2.
+  // R2: Leader Append-Only.
   private checkAppendOnly(node: NodeId, index: Slot, written: LogEntry): void {
     this.counts.R2!++;
     const { log, leads } = this.server(node);
@@ -232,7 +232,7 @@ export class RaftChecks {
     this.report('R2', [node], index, has, `It writes ${said(written)} there.`);
   }
 
-  // R3. By induction over the indexes it is enough that the same entry always has the same entry before it.
+  // R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
   private checkMatching(node: NodeId, index: Slot, { term, entry }: LogEntry): void {
     this.counts.R3!++;
     const before = termAt(this.server(node).log, index - 1) ?? -1;
@@ -253,7 +253,7 @@ export class RaftChecks {
       );
   }
 
-  // R4, from the end: by R3, a log that has a committed entry has all before it. What a snapshot covers, R5 looks at.
+  // R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks snapshots.
   private checkCompleteness(node: NodeId): void {
     this.counts.R4!++;
     const { log, leads } = this.server(node);
@@ -275,7 +275,7 @@ export class RaftChecks {
     );
   }
 
-  // R5: the entry (null: a snapshot is installed), and what it made of the state.
+  // R5: State Machine Safety. Compares the entry (null for an installed snapshot) and the resulting digest.
   private checkApplied(node: NodeId, index: Slot, entry: Entry | null, digest: number): void {
     this.counts.R5!++;
     this.server(node).applied = index;

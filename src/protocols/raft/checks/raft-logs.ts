@@ -1,4 +1,4 @@
-// A Raft server's log as its disk has it, kept by the checks from what is written. Never the server's own copy.
+// The checks reconstruct each Raft server's log from its disk writes and never read the server's own copy.
 import { Chunked } from '../../../base/chunked.ts';
 import type { Slot } from '../../../base/units.ts';
 import type { LogEntry } from '../algorithm/log.ts';
@@ -6,12 +6,12 @@ import type { RaftRecord } from '../algorithm/records.ts';
 import type { Disk } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
 
-/** Owned; copy with `cloneWritten`. */
+/** A Raft log reconstructed from disk records. Mutable; copy with `cloneWrittenLog`. */
 export interface WrittenLog {
-  /** The last index that a snapshot covers, and its term. */
+  /** Index and term of the last entry covered by a snapshot. */
   floor: Slot;
   floorTerm: number;
-  /** The index of the first of `entries`. */
+  /** Log index of the first item in `entries`. */
   first: Slot;
   entries: Chunked<LogEntry>;
 }
@@ -28,7 +28,7 @@ export const cloneWritten = (log: WrittenLog): WrittenLog => ({ ...log, entries:
 
 export function writeTo(log: WrittenLog, r: RaftRecord): void {
   if (r.type === 'append') {
-    // On a disk, entries before it are gone already where a later record is a snapshot that covers them.
+    // Earlier entries may already be deleted from disk if a later snapshot record covers them.
     if (r.index <= log.floor || r.index > lastOf(log) + 1) beginAfter(log, r.index - 1);
     log.entries.truncate(r.index - log.first);
     log.entries.push(r);
@@ -46,7 +46,7 @@ function beginAfter(log: WrittenLog, index: Slot): void {
   Object.assign(log, { floor: index, floorTerm: 0, first: index + 1, entries: new Chunked() });
 }
 
-/** The records of a disk, up to the first that cannot be read. */
+/** Yields a disk's records, stopping at the first unreadable row. */
 export function* readableRecords({ rows }: Disk<Raft>): Generator<RaftRecord> {
   for (let i = 0; i < rows.length && rows.get(i)!.flaw === undefined; i++) yield rows.get(i)!.record;
 }

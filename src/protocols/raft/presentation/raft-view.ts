@@ -1,4 +1,4 @@
-// Raft as pictures show it (`protocol-view.ts`): a server's card, and the log, in fact and as each server has it. A colour is a term.
+// Raft implementation of `ProtocolView` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
 import type { Slot } from '../../../base/units.ts';
 import { listNodes, plural } from '../../../base/words.ts';
 import { termBallot } from '../../paxos/algorithm/ballot.ts';
@@ -24,10 +24,10 @@ type RaftNode = SimNode<Raft>;
 
 const termFrame = (term: number): BallotFrame | null => ballotFrame(termBallot(term));
 
-/** What servers that are down would recover. Their disks change only by hand. */
+/** Caches the state that each crashed server would recover. A crashed server's disk changes only through user input. */
 const recovered = new WeakMap<Server, { readonly rows: number; readonly server: Server }>();
 
-/** A server that is down has nothing but its disk. */
+/** Returns a server's state. For a crashed server, recovers it from the disk. */
 function serverOf({ id, status, node, disk }: RaftNode): Server {
   if (status !== 'crashed') return node;
   const rows = disk.rows.length;
@@ -35,11 +35,11 @@ function serverOf({ id, status, node, disk }: RaftNode): Server {
   return recovered.get(node)!.server;
 }
 
-/** The leader, or else the server that knows most. */
+/** Returns the leader, or else the server with the highest commit index. */
 const referenceOf = (world: World<Raft>): Server =>
   leadingNode(world)?.node ?? world.nodes.map(serverOf).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
 
-/** From this index on its entries are only in the write cache. */
+/** Returns the first index whose entry is only in the write cache. */
 function unsyncedFrom({ disk: { rows, durable } }: RaftNode): Slot {
   let from = Infinity;
   for (let i = durable; i < rows.length; i++) from = Math.min(from, RAFT_READER.voteIn(rows.get(i)!.record)?.slot ?? Infinity);
@@ -56,7 +56,7 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly CellFrame[] {
   });
 }
 
-// The checks remember what a leader has committed when every server has forgotten it.
+// Prefer the invariant checker's record, which keeps committed entries that every server has forgotten.
 function truthAt(world: World<Raft>, index: Slot, checks: ChoicesSeen | null): CellFrame {
   const counted = checks?.chosen?.(index);
   const known = counted === undefined ? chosenInFact(world, index) : { entry: counted.entry, ballot: termBallot(counted.term ?? 0) };
@@ -148,7 +148,7 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChoicesSeen | null
 
 export const RAFT_VIEW: ProtocolView<Raft> = {
   card,
-  // RL3: a log has no gaps.
+  // RL3: a Raft log has no gaps.
   extent: (world) => ({
     last: Math.max(...world.nodes.map((n) => serverOf(n).log.last())),
     commitIndex: referenceOf(world).commitIndex,

@@ -1,4 +1,4 @@
-// Raft's elections, transfers of leadership and changes of members, in words.
+// Describes Raft elections, leadership transfers and membership changes.
 import { membersText } from '../../../base/words.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';

@@ -1,4 +1,5 @@
-// A Raft server's return from its disk, told record by record (RP1, RP2). The fold is the engine's own (protocols/raft/algorithm/recovery.ts).
+// Describes a Raft server's recovery record by record (RP1, RP2), using the engine's own replay code
+// (`protocols/raft/algorithm/recovery.ts`).
 import type { RaftRecord } from '../algorithm/records.ts';
 import { nothingFound, replayInto } from '../algorithm/recovery.ts';
 import type { Server } from '../algorithm/server.ts';
@@ -22,7 +23,7 @@ function holds(r: RaftRecord): string {
   }
 }
 
-/** `rows`: as found, torn ones too; `server`: just after it came back. */
+/** `rows` are the disk rows before recovery, including torn ones. `server` is the state after recovery. */
 export function tellRaftRecovery(rows: readonly DiskRow<Raft>[], server: Server): readonly RecoveryStep[] {
   const found = nothingFound();
   const steps: RecoveryStep[] = [];

@@ -1,4 +1,4 @@
-// The narrator of Raft: its log, its snapshots and its reads in words, and what an event was where it has no notes.
+// The Raft narrator: describes log, snapshot and read notes, and events that have no notes.
 import { joinWords, plural } from '../../../base/words.ts';
 import { commandName } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
@@ -27,7 +27,7 @@ const each =
   (notes: readonly N[], c: Context<Raft>): readonly Wording[] =>
     notes.map((n) => say(n, c));
 
-/** The server does something: `does` follows its name. */
+/** Builds a sentence with the server as its subject, followed by `phrase`. */
 const act = (weight: number, topic: EventTopic, rules: readonly string[], does: string, more: Partial<Wording> = {}): Wording => ({
   weight,
   topics: [topic],
@@ -40,7 +40,7 @@ const act = (weight: number, topic: EventTopic, rules: readonly string[], does: 
 const NOTABLE = { interest: 'notable' } as const;
 const entries = (n: number): string => plural(n, 'entry', 'entries');
 
-/** A kind of note without a wording does not compile. */
+/** One describer per note kind, enforced by the type. */
 const SAY: { readonly [K in RaftNote['kind']]: Say<K> } = {
   restart: sayRestart,
   'start-election': each(sayStartElection),
@@ -203,7 +203,7 @@ function sayDelivered({ from, to, message: m }: Flight<Raft>, { world }: Context
   return act(20, topicOf(m), [], `has ${name}`);
 }
 
-/** What sentences about clients and disks quote of Multi-Paxos. */
+/** Maps the Multi-Paxos rule IDs cited by shared client and disk sentences to their Raft equivalents. */
 const SHARED_RULES: Readonly<Record<string, string>> = {
   S1: 'RQ2',
   S2: 'RQ2',

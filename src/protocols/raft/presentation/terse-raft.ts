@@ -1,4 +1,4 @@
-// The notes of a Raft server in a few words each, for the lines of golden scenarios.
+// Formats Raft notes compactly for golden scenario output.
 import { membersText, plural } from '../../../base/words.ts';
 import { commandName, printEntry } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';

@@ -1,9 +1,9 @@
-// What the explorer knows of Raft (`explorable.ts`).
 import type { Raft } from '../simulation/raft.ts';
 import type { Explorable } from '../../../core/search/explorable.ts';
 
 export const OF_RAFT: Explorable<Raft> = {
-  // A timer, a lease, a read around the log, or a change of members (RE7, RR1, RR2, RM6, RM7). The explorer begins none of the last three.
+  // Acknowledgments matter for timers, leases, reads that bypass the log, and membership changes (RE7, RR1, RR2, RM6, RM7). The explorer
+  // never starts any of the last three.
   acksMatter: ({ header, sessions, nodes }, bounds) =>
     bounds.timers > 0 ||
     header.config.leaseMicros > 0 ||
@@ -12,7 +12,7 @@ export const OF_RAFT: Explorable<Raft> = {
 
   ackFields: ['round', 'sentAt', 'ackedAt', 'heardAt'],
 
-  // A term that is on disk only rises (RP1, RE3). Within a term a vote counts once, and a follower's `match` only rises (RE5, RC1).
+  // A persisted term never decreases (RP1, RE3). Within a term, a vote counts once and a follower's `match` never decreases (RE5, RC1).
   isSpent({ status, disk, node }, m, mayCrash, acksMatter) {
     if (status !== 'up' || (mayCrash && disk.durable < disk.rows.length)) return false;
     if (m.type === 'Vote') return m.election <= node.term && m.removed === undefined;
@@ -26,9 +26,10 @@ export const OF_RAFT: Explorable<Raft> = {
     faults.candidacies + nodes.filter(({ node }) => node.candidacy !== null || (node.leadership?.transfer ?? null) !== null).length,
 
   age(server, timer) {
-    // RE6, RE8, RM8: it may have heard its leader long ago. With leases, time does pass.
+    // [RE6, RE8, RM8] Assume that the last contact with the leader was long ago. With leases, the explorer advances time explicitly
+    // instead.
     if (server.settings.leaseMicros === 0) server.heardAt = null;
-    // RL2: whatever is not confirmed is overdue.
+    // [RL2] Treat every unacknowledged entry as overdue.
     if (timer === 'resend') for (const f of server.leadership?.followers.values() ?? []) f.sentAt = -Infinity;
   },
 };

@@ -1,4 +1,4 @@
-// Coverage marks of Raft (see `coverage.ts`): how often a search came to the corners that its rules are written for.
+// Raft coverage points. See `coverage.ts`.
 import type { RaftNote } from '../algorithm/effects.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
@@ -47,7 +47,7 @@ const BY_NOTE: Marks = {
 
 export const RAFT_MARKS: readonly string[] = Object.values(BY_NOTE).flatMap((marks) => Object.keys(marks));
 
-/** Counts the marks of one run. One owner. */
+/** Counts the Raft coverage points reached in one run. */
 export class RaftCoverage {
   readonly counts: Record<string, number> = {};
 

@@ -1,5 +1,4 @@
-// Trouble in several steps for Raft, which random trouble alone seldom comes to. Each plot goes where one rule is needed; all are drawn with
-// every rule on, too.
+// Multi-step Raft faults that random faults rarely produce. Each script targets one rule. All of them also run with every rule enabled.
 import { below, chance, makeStream, pick, type Stream } from '../../../base/prng.ts';
 import type { NodeId } from '../../../base/units.ts';
 import type { Config } from '../../../core/sim/config.ts';
@@ -10,7 +9,7 @@ import { membersOf, type Plot } from '../../../core/search/chaos.ts';
 import { PROMPT } from '../../../core/search/draw-config.ts';
 import type { Story } from '../../paxos/search/late-heartbeat.ts';
 
-/** Events that a plot waits for one thing. */
+/** Maximum number of events to wait for a condition. */
 const PATIENCE = 120;
 
 type Steps = Generator<readonly Input[], boolean>;
@@ -22,7 +21,7 @@ function* until(holds: () => boolean): Steps {
 
 const leads = (world: AnyWorld, id: NodeId): boolean => world.node(id).status === 'up' && world.node(id).node.role === 'leader';
 
-/** The leader, then the other members in a random order. Empty where no member leads. */
+/** Returns the leader followed by the other members in random order, or an empty list if there is no leader. */
 function cast(world: AnyWorld, s: Stream): readonly NodeId[] {
   const leader = membersOf(world).find((id) => leads(world, id));
   if (leader === undefined) return [];
@@ -44,7 +43,7 @@ const changeTo = (members: readonly NodeId[]): Input => ({
 
 const write = (to: NodeId): Input => ({ kind: 'command', operation: { op: 'put', key: 'x', value: String(to) }, to });
 
-// A former leader first has to learn that it is deposed.
+// A former leader must step down before it can campaign.
 function* elect(world: AnyWorld, node: NodeId): Steps {
   if (!(yield* until(() => !leads(world, node)))) return false;
   yield [{ kind: 'campaign', node }];
@@ -56,7 +55,7 @@ function* untilCommitted(world: AnyWorld, id: NodeId): Steps {
   return yield* until(() => world.node(id).node.commitIndex >= last);
 }
 
-// RC2, figure 8 of the paper: two leaders each keep an entry to themselves, and then lead again in the same order.
+// RC2, figure 8 of the Raft paper: two leaders each append an unreplicated entry, then lead again in the same order.
 function* takeTurns(world: AnyWorld, s: Stream): Story {
   const [a, b] = cast(world, s);
   if (a === undefined || b === undefined) return;
@@ -72,7 +71,8 @@ function* takeTurns(world: AnyWorld, s: Stream): Story {
   yield* elect(world, b);
 }
 
-// RM3, RM4: the leader is cut off with a minority, and is asked to make that the cluster, at once or server by server. The rest elect another.
+// RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority elects
+// another leader.
 function* secede(world: AnyWorld, s: Stream): Story {
   const all = cast(world, s);
   if (all.length < 3) return;
@@ -82,7 +82,7 @@ function* secede(world: AnyWorld, s: Stream): Story {
   yield* elect(world, all.at(-1)!);
 }
 
-// RM5: two leaders in a row remove each other. From an even number of members, the two results have majorities that do not meet.
+// RM5: two consecutive leaders remove each other. With an even number of members, the resulting majorities can be disjoint.
 function* removeEachOther(world: AnyWorld, s: Stream): Story {
   const [a, b, ...rest] = cast(world, s);
   if (a === undefined || b === undefined) return;
@@ -93,7 +93,7 @@ function* removeEachOther(world: AnyWorld, s: Stream): Story {
   yield* elect(world, a);
 }
 
-// RT3: TimeoutNow arrives, perhaps after the transfer is given up, and its sender hears nothing of the election.
+// RT3: TimeoutNow arrives, possibly after the transfer timed out, and its sender never learns of the election.
 function* transferUnheard(world: AnyWorld, s: Stream): Story {
   const [a, b] = cast(world, s);
   if (a === undefined || b === undefined) return;
@@ -112,7 +112,7 @@ function* transferUnheard(world: AnyWorld, s: Stream): Story {
   yield [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'leader-lease', to: a }];
 }
 
-// RM6: a new server is asked in, perhaps in place of a member; the operator may think again.
+// RM6: adds a server, possibly replacing a member. The change may be canceled.
 function* join(world: AnyWorld, s: Stream): Story {
   const all = cast(world, s);
   if (all.length === 0 || world.nodes.length >= 9) return;
@@ -120,12 +120,12 @@ function* join(world: AnyWorld, s: Stream): Story {
   if (chance(s, 300_000)) yield [{ kind: 'cancel-reconfigure' }];
 }
 
-// RT1: to anybody; whatever trouble comes next meets the transfer.
+// RT1: transfers leadership to a random node, so that the next fault overlaps the transfer.
 function* transfer(world: AnyWorld, s: Stream): Story {
   yield [{ kind: 'transfer', to: pick(s, world.nodes).id }];
 }
 
-/** A world in which whoever is told to start an election can win it. */
+/** Settings under which any node that is told to campaign can win. */
 const OPEN: Partial<Config> = {
   ...PROMPT,
   clients: 0,
@@ -138,7 +138,7 @@ const OPEN: Partial<Config> = {
   clientTimeoutMicros: 1_000_000,
 };
 
-/** The plots of a seed, and what they need of its world. */
+/** The fault scripts for a seed, and the settings that they require. */
 export interface Plots {
   readonly plots: readonly Plot[];
   readonly config: Partial<Config>;

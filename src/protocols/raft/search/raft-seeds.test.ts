@@ -1,5 +1,5 @@
-// Raft in random worlds with random faults: nothing may be found, and in the calm at the end every request is answered. With a rule off, something
-// is found.
+// Fuzzes Raft. With all rules enabled, no invariant may fail and every request must be answered after recovery. With a rule disabled, the
+// search must find a violation.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../../../base/tier-testing.ts';
 import type { AnySwitch } from '../../../core/sim/switches.ts';
@@ -10,7 +10,7 @@ import { shrink } from '../../../core/search/shrink.ts';
 const runRaftSeed = (seed: number, switches: readonly AnySwitch[] = []): Outcome =>
   runSeed(seed, { ...SEARCH_DEFAULTS, protocol: 'raft', switches });
 
-describe('Raft, all rules on', () => {
+describe('Raft with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 100, soak: 300 }))
     it(`${label}: its five properties hold and are checked often, every request is answered, the replicas converge`, { tags }, () => {
       const outcomes = seeds.map((seed) => runRaftSeed(seed));
@@ -22,7 +22,7 @@ describe('Raft, all rules on', () => {
     });
 });
 
-describe('Raft with a rule off', () => {
+describe('Raft with one rule disabled', () => {
   it.each(Object.entries(RAFT_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
     const o = runRaftSeed(seed, [rule as AnySwitch]);
     expect(o.violation).not.toBeNull();
@@ -31,8 +31,8 @@ describe('Raft with a rule off', () => {
   });
 });
 
-describe('one story on both protocols', () => {
-  it('has the same faults at the same times, and nothing is found', { tags: ['slow'] }, () => {
+describe('the same fault schedule on both protocols', () => {
+  it('injects identical faults at identical times and finds no violation', { tags: ['slow'] }, () => {
     const faults = (o: Outcome): unknown[] =>
       o.journal.filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind)).map((e) => [e.at, e.input]);
     let count = 0;

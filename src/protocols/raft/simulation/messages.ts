@@ -1,4 +1,3 @@
-// The rows of Raft in the table of message types.
 import type { Slot } from '../../../base/units.ts';
 import { listNodes } from '../../../base/words.ts';
 import { termBallot } from '../../paxos/algorithm/ballot.ts';
@@ -11,7 +10,7 @@ import { entryWords, MAX_LISTED, more, type MessageFields, type MessageTable } f
 const upTo = (index: Slot): string => (index === 0 ? 'nothing yet' : `index ${index}`);
 const entryAt = (index: Slot, term: number): string => (index === 0 ? 'none' : `index ${index}, term ${term}`);
 
-/** `4 x=1`, `4–6`. */
+/** Formats the entries of an AppendEntries: `4 x=1` for a single entry, `4–6` for several. */
 const carried = ({ prevIndex, entries }: AppendEntries): string =>
   entries.length === 1 ? `${prevIndex + 1} ${entryText(entries[0]!.entry)}` : `${prevIndex + 1}–${prevIndex + entries.length}`;
 

@@ -1,4 +1,4 @@
-// Raft as the simulator runs it (`protocol.ts`). Its rules are in `raft/`.
+// Adapts the Raft implementation in `raft/` to the simulator's `Protocol` interface.
 import { mix, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -12,7 +12,7 @@ import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { clientMessageBytes, entryBytes, FRAME_BYTES } from '../../../core/sim/sizes.ts';
 
-/** Its types. */
+/** The node, message, note, record and timer types of Raft. */
 export interface Raft {
   readonly node: Server;
   readonly message: RaftMessage;
@@ -73,7 +73,7 @@ export class RaftRules implements Protocol<Raft> {
     return r.type === 'snapshot' ? r.snapshot.index : 0;
   }
 
-  // Entries up to the index, older terms and snapshots: the new one carries term and vote.
+  // A snapshot supersedes entries up to its index, older snapshots, and term records (it includes the term and vote).
   isCovered(r: RaftRecord, index: Slot): boolean {
     return r.type === 'append' ? r.index <= index : r.type !== 'identity';
   }

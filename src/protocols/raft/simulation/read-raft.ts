@@ -1,4 +1,4 @@
-// A server of Raft, read from outside (`reader.ts`). This file says what in Raft corresponds to what in Multi-Paxos.
+// `ProtocolReader` for Raft. Maps Raft state and notes to their Multi-Paxos equivalents.
 import { NO_BALLOT, termBallot } from '../../paxos/algorithm/ballot.ts';
 import type { Note } from '../../paxos/algorithm/effects.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
@@ -34,7 +34,7 @@ export const RAFT_READER: Reader<Raft> = {
   },
 };
 
-/** `all`: the notes of the same event. A ballot that Raft's note does not name is `NO_BALLOT`. */
+/** Translates a Raft note into Multi-Paxos notes. `all` holds all notes of the same event. Unknown ballots become `NO_BALLOT`. */
 function correspondingTo(n: RaftNote, all: readonly RaftNote[]): readonly Note[] {
   const ballot = 'term' in n ? termBallot(n.term) : NO_BALLOT;
   switch (n.kind) {
@@ -67,7 +67,7 @@ function correspondingTo(n: RaftNote, all: readonly RaftNote[]): readonly Note[]
       return [{ kind: 'refuse', what: 'Accept', ballot, promised: NO_BALLOT, slot: n.prevIndex + 1 }];
     case 'resend':
       return [{ kind: 'resend', what: 'Accept', slots: [n.from], to: [n.to] }];
-    // RC3: the log has no gaps, so an entry is applied at the event at which the server learns that it is committed.
+    // RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
     case 'apply': {
       const { slot, entry } = n;
       const how = all.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';

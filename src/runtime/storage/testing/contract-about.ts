@@ -1,4 +1,4 @@
-// The cases of the storage contract about what people have written about a run.
+// Storage contract cases for run metadata: title, author, notes and bookmarks.
 import { aboutOf, onlyTitle, type About } from '../../../core/history/about.ts';
 import { at, begun, commitOf, loaded, same, sampleRun, vote, type ContractCase } from './contract-parts.ts';
 import { aboutText, cutText } from '../stored.ts';

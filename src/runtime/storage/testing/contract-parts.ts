@@ -1,4 +1,4 @@
-// What the cases of the storage contract are made of: the store under test, sample runs and rows, and how a case says that it is broken.
+// Fixtures and assertions for the storage contract tests.
 import { aboutOf } from '../../../core/history/about.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -10,13 +10,13 @@ import type { DiskRow } from '../../../core/sim/inputs.ts';
 
 /** A store under test. */
 export interface Subject {
-  /** Opens it, as a new start of the program would; what was open before is closed. */
+  /** Opens the store as after a restart, closing any previous connection. */
   open(): Promise<Durable>;
-  /** Puts something as it is into a table, or deletes it (undefined). */
+  /** Writes a raw value to a table, or deletes it if `value` is undefined. */
   tamper(table: 'meta' | 'journal' | 'rows', key: string | readonly [number, number], value: unknown): Promise<void>;
 }
 
-/** The real thing, under a name of its own: in a browser, or on a stand-in. */
+/** Returns a test subject backed by the named IndexedDB database, real or fake. */
 export function indexedDbSubject(name: string): Subject {
   let open: Durable | null = null;
   return {
@@ -78,7 +78,7 @@ export const checkpoint = (lsn: number, index: number): DiskRow => ({
 export const identity = (node: number): DiskRow => ({ lsn: 1, record: { type: 'identity', node, incarnation: 1 } });
 export const crashAt = (event: number): JournalEntry => ({ event, at: event * 10, input: { kind: 'crash', node: 1 } });
 
-/** A small run of three nodes. */
+/** Returns a small three-node run. */
 export function sampleRun(change: Partial<StoredRun> = {}): StoredRun {
   return {
     session: SESSION,

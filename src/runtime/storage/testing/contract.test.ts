@@ -1,4 +1,4 @@
-// The contract suite on memory and on a stand-in for IndexedDB; a real browser runs the same one (e2e/storage-contract.html).
+// Runs the storage contract on the in-memory store and on a fake IndexedDB. e2e/storage-contract.html runs it in a real browser.
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { describe, expect, it } from 'vitest';
@@ -31,18 +31,18 @@ function memorySubject(): Subject {
   };
 }
 
-describe('Durable in memory', () => {
+describe('in-memory store', () => {
   for (const { name, run } of CONTRACT) it(name, () => run(memorySubject()));
 });
 
-describe('Durable in IndexedDB', () => {
+describe('IndexedDB store', () => {
   for (const { name, run } of CONTRACT)
     it(name, () => {
       globalThis.indexedDB = new IDBFactory();
       return run(indexedDbSubject('contract'));
     });
 
-  it('says what closed it when another tab deletes the database, and does not write into nothing', async () => {
+  it('rejects a commit after another tab deletes the database', async () => {
     globalThis.indexedDB = new IDBFactory();
     const durable = await openIndexedDb({ name: 'deleted' });
     await durable.reset(sampleRun(), { commits: 0, changes: 0 });
@@ -52,13 +52,13 @@ describe('Durable in IndexedDB', () => {
     expect(await (await openIndexedDb({ name: 'deleted' })).load()).toBeNull();
   });
 
-  it('says plainly that there is no IndexedDB', async () => {
+  it('reports that IndexedDB is unavailable', async () => {
     Reflect.deleteProperty(globalThis, 'indexedDB');
     await expect(openIndexedDb({ name: 'none' })).rejects.toMatchObject({ reason: 'unavailable' });
     globalThis.indexedDB = new IDBFactory();
   });
 
-  it('has a reason and a sentence for what platforms throw', () => {
+  it('maps platform exceptions to a reason and a message', () => {
     expect(toFailure(new DOMException('full', 'QuotaExceededError')).reason).toBe('quota');
     expect(toFailure(new DOMException('x', 'InvalidStateError')).reason).toBe('closed');
     expect(toFailure(new DOMException('x', 'AbortError')).reason).toBe('aborted');

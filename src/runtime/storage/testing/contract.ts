@@ -1,5 +1,5 @@
-// What every `Durable` keeps to, as a list of cases that runs anywhere: in Node on memory and on a stand-in for IndexedDB, in a real browser's
-// worker on the real one. Each case gets an empty store; it throws where the contract is broken.
+// Contract tests for every `RunDatabase` implementation. They run in Node (in memory and on a fake IndexedDB) and in a browser worker. Each
+// case gets an empty store and throws on failure.
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import { ABOUT_CASES } from './contract-about.ts';
 import {
@@ -85,7 +85,7 @@ export const CONTRACT: readonly ContractCase[] = [
       const durable = await begun(subject);
       const rows = [promise(2, 1), vote(3, 1), vote(4, 2), vote(5, 3), checkpoint(6, 2), vote(7, 4)];
       await durable.commit(commitOf({ rows: [{ node: 0, remove: [], add: rows }], disks: 3 }), at(1));
-      // D6: what it covers goes; the first row that is left follows another one now.
+      // D6: rows covered by the checkpoint are removed, so the first remaining row has a new predecessor.
       await durable.commit(commitOf({ rows: [{ node: 0, remove: [2, 3, 4], add: [vote(5, 3), vote(8, 5)] }], disks: 3 }), at(2));
       const kept = [identity(1), vote(5, 3), checkpoint(6, 2), vote(7, 4), vote(8, 5)];
       same(durable.counts()[0], 5, 'rows of n1');

@@ -1,5 +1,5 @@
-// For tests: a small program around the store, like the worker but without time, pictures or branches in the past. It runs a real world with the
-// barrier, journals inputs before they take effect, and is opened again on whatever a test has left of its stores.
+// Test harness that drives a store like the worker does, without playback, frames or branching. Runs a real world with the sync barrier,
+// journals inputs before applying them, and can restart from damaged storage.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { onlyTitle } from '../../../core/history/about.ts';
@@ -9,11 +9,11 @@ import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { Commit, DiskChange } from '../durable.ts';
 import { type Found, type Opened, type OpenOptions, type Replayed, type Store } from '../store.ts';
 
-/** The rows that are durable, per node. */
+/** Returns each node's durable rows. */
 export const durableRows = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
-/** A world in which exactly `events` events have been executed. */
+/** Replays the journal and returns the world after exactly `events` events. */
 export function execute(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
   const world = makeAnyWorld(header);
   let next = journal.findIndex((e) => e.event >= 0);
@@ -42,7 +42,7 @@ export class Lab {
     this.world = world;
   }
 
-  /** Starts the program: resumes what is found, or begins a run from `header`. */
+  /** Resumes the stored run, or starts a new run from `header` if there is none. */
   static async start(header: RunHeader, open: (options: OpenOptions) => Promise<Opened>, options: Partial<OpenOptions> = {}): Promise<Lab> {
     const opened = await open({ replay, ...options });
     const { found } = opened;
@@ -74,7 +74,7 @@ export class Lab {
     });
   }
 
-  /** Executes so many events, with the barrier. */
+  /** Executes `events` events, committing to storage before each disk sync. */
   async run(events: number): Promise<void> {
     for (let n = 0; n < events; n++) {
       if (this.world.nextKind() === 'sync' && this.world.nextAt() !== this.safeAt) await this.barrier();
@@ -82,7 +82,7 @@ export class Lab {
     }
   }
 
-  /** An input, safe before it takes effect. */
+  /** Commits an input and then applies it. */
   async act(input: Input): Promise<void> {
     const entry = { event: this.world.events, at: this.world.now, input };
     await this.store.commit({ rows: [], journal: [{ branch: 0, entry }], branches: [], cut: this.cut(0) });
@@ -90,7 +90,7 @@ export class Lab {
     this.world.apply(input, entry.at);
   }
 
-  /** What the next commit would be: every row that the syncs of the next instant make durable. */
+  /** Builds the commit for all rows that the syncs at the next instant make durable. */
   nextCommit(): Commit {
     const ahead = this.world.clone();
     const at = ahead.nextAt();
@@ -112,7 +112,7 @@ export class Lab {
     return { branch, event: this.world.events, at: this.world.now };
   }
 
-  // Inputs that were journalled and had not taken effect.
+  // Applies inputs that were journaled but had not yet taken effect.
   private goThroughJournal(): void {
     const last = this.journal.at(-1);
     if (last !== undefined && last.event >= this.world.events) this.world = execute(this.header, this.journal, last.event + 1);
@@ -127,7 +127,7 @@ function changeOf(node: number, from: readonly DiskRow[], to: readonly DiskRow[]
   return [{ node, truncate: Math.min(from[same]!.lsn, to[same]?.lsn ?? Infinity), remove: [], add }];
 }
 
-/** Re-execution, as the worker does it. */
+/** Replays a run to an event, as the worker does. */
 export function replay(run: Run, branch: number, event: EventNumber): Promise<Replayed> {
   const world = execute(run.header, journalOf(run, branch), event);
   if (world.events < event) return Promise.resolve({ ok: false, why: `The run ends at event ${world.events}.` });

@@ -1,13 +1,12 @@
-// What a browser, a bug or a person may do to the stored run behind the program's back, for tests and journeys. Each function stands alone, so that a
-// journey can hand its text to a page (`page.evaluate(deleteRowsOf, { name: 'synod', node: 0 })`). The app itself must not be running: its worker holds the files.
+// Helpers that corrupt a stored run, for unit and end-to-end tests. Each function is self-contained so that it can be passed to
+// `page.evaluate`. The app must not be running, because its worker locks the files.
 
 export interface RowsOf {
   readonly name: string;
-  /** 0-based. */
+  /** Zero-based node index. */
   readonly node: number;
 }
 
-/** IndexedDB is gone. */
 export function deleteDatabase({ name }: { readonly name: string }): Promise<string> {
   return new Promise((resolve, reject) => {
     const request = indexedDB.deleteDatabase(name);
@@ -17,7 +16,7 @@ export function deleteDatabase({ name }: { readonly name: string }): Promise<str
   });
 }
 
-/** All rows of one node are gone; or, with `from`, those from the `from`th on; or, with `only`, that many from there. Returns how many. */
+/** Deletes a node's rows: all by default, or `only` rows starting at index `from`. Returns the number deleted. */
 export function deleteRowsOf({
   name,
   node,
@@ -46,7 +45,7 @@ export function deleteRowsOf({
   });
 }
 
-/** One stored thing is put as it is given, or deleted where `value` is undefined. For the `rows` of a node, see `corruptRow`. */
+/** Writes a raw value to a table, or deletes it if `value` is undefined. To corrupt a disk row, use `corruptRow`. */
 export function putRaw({
   name,
   table,
@@ -74,7 +73,7 @@ export function putRaw({
   });
 }
 
-/** One character of the text of the `nth` row of a node changes; its checksum does not. Returns the row's lsn. */
+/** Changes one character in a node's `nth` row without updating its checksum. Returns the row's LSN. */
 export function corruptRow({ name, node, nth }: RowsOf & { readonly nth: number }): Promise<number> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open(name);
@@ -97,14 +96,13 @@ export function corruptRow({ name, node, nth }: RowsOf & { readonly nth: number 
   });
 }
 
-/** The second copy is gone. */
 export async function deleteSecondCopy({ name }: { readonly name: string }): Promise<string> {
   const root = await navigator.storage.getDirectory();
   await root.removeEntry(name, { recursive: true });
   return 'deleted';
 }
 
-/** Each file of the second copy loses its last `bytes`. Returns what is left of each. */
+/** Removes the last `bytes` bytes from each backup journal file. Returns the remaining sizes. */
 export async function truncateSecondCopy({ name, bytes }: { readonly name: string; readonly bytes: number }): Promise<readonly number[]> {
   const directory = await (await navigator.storage.getDirectory()).getDirectoryHandle(name);
   const left: number[] = [];
@@ -119,7 +117,7 @@ export async function truncateSecondCopy({ name, bytes }: { readonly name: strin
   return left;
 }
 
-/** The marker is gone, as when the person clears the site's data. */
+/** Deletes the run marker, as clearing the site's data would. */
 export async function deleteMarker({ name }: { readonly name: string }): Promise<boolean> {
   return caches.delete(`${name}-marker`);
 }

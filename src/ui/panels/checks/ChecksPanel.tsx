@@ -1,4 +1,4 @@
-// The checks: which invariants hold at the moment shown, how often each was tried, and, where one was broken, the two facts that disagree.
+// Shows which invariants hold at the playhead, how often each was evaluated, and the two conflicting facts of a violation.
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
 import { nameOf } from '../../../base/units.ts';
 import { seek, select } from '../../state/actions.ts';
@@ -30,7 +30,7 @@ export function ChecksPanel() {
           They stand outside the protocol: they see messages, disks and replies, never what a node believes of itself. The run stops at the
           event that breaks one.
         </p>
-        {/* A stop for the keyboard: without one, nobody could scroll the drawer by keys. */}
+        {/* A tab stop, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Checks" tabIndex={0}>
           {checks.map((c) => (
             <Row key={c.id} check={c} broken={violation?.invariant === c.id} />

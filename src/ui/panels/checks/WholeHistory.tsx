@@ -1,5 +1,5 @@
-// The whole history of the clients, judged when it is asked for: linearizable or not, of what the verdict speaks, and, where no order explains
-// it, the smallest part that cannot be right, operation by operation on one line of time.
+// On-demand linearizability check of the client history. Shows the result, its scope, and the smallest set of operations that cannot be
+// linearized.
 import { useEffect, useRef } from 'react';
 import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -45,7 +45,7 @@ function Verdict({ report, at }: { readonly report: HistoryReport; readonly at: 
   const verdict = verdictOf(report);
   const Icon = ICONS[verdict];
   const box = useRef<HTMLDivElement>(null);
-  // What was asked for is at the end of a long drawer.
+  // The result appears at the bottom of a long drawer.
   useEffect(() => {
     box.current?.scrollIntoView({ block: 'nearest' });
   }, [report]);
@@ -63,7 +63,7 @@ function Verdict({ report, at }: { readonly report: HistoryReport; readonly at: 
   );
 }
 
-/** The picture says what overlaps what: operations that do not overlap have only one order. The list says it in sentences. */
+/** Shows the offending operations as a diagram of their overlaps and as a list. Operations that do not overlap have a fixed order. */
 function WindowShown({ window }: { readonly window: HistoryWindow }) {
   return (
     <>

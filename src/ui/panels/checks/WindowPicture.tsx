@@ -1,5 +1,5 @@
-// The part of the clients' history that no order explains, on the run's own time: who led, what crashed or was cut meanwhile, and each operation from
-// its request to its answer, open at the end where its outcome is unknown. The list beside it says the same in sentences.
+// Timeline diagram of the non-linearizable operations, with leaders and faults. Each bar runs from request to response, and is open-ended
+// if the outcome is unknown.
 import { useRef } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -11,7 +11,7 @@ import { useWidth } from '../../kit/use-width.ts';
 import '../timeline/timeline.css';
 import { barsOf, labelOf, spanOf, type Span } from './history-words.ts';
 
-/** What can have to do with an answer that cannot be right. */
+/** Marker kinds that may explain an incorrect response. */
 const TOLD: ReadonlySet<TimelineMark['kind']> = new Set<TimelineMark['kind']>([
   'violation',
   'power-failure',
@@ -22,7 +22,7 @@ const TOLD: ReadonlySet<TimelineMark['kind']> = new Set<TimelineMark['kind']>([
   'healed',
   'membership',
 ]);
-/** Those that stop somebody: a line through what was under way. */
+/** Marker kinds that also get a vertical line through the in-progress operations. */
 const LINED: ReadonlySet<TimelineMark['kind']> = new Set<TimelineMark['kind']>(['power-failure', 'crash', 'cut', 'healed']);
 
 export function WindowPicture({ window }: { readonly window: HistoryWindow }) {

@@ -1,4 +1,3 @@
-// The verdict on the clients' history in words, and the window's bars.
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation, HistoryReport } from '../../../runtime/host/protocol.ts';
 import { barsOf, labelOf, sayScope, sayVerdict, spanOf } from './history-words.ts';
@@ -26,8 +25,8 @@ const operation = (invokedAt: number, answeredAt: number | null): HistoryOperati
   wrong: false,
 });
 
-describe('the verdict', () => {
-  test('in a word', () => {
+describe('history check result', () => {
+  test('has a short label', () => {
     const window = { key: 'x', says: '', facts: ['', ''] as const, operations: [operation(0, 1)] };
     expect(sayVerdict(CALM)).toBe('Linearizable');
     expect(sayVerdict({ ...CALM, window })).toBe('Not linearizable');
@@ -35,7 +34,7 @@ describe('the verdict', () => {
     expect(sayVerdict({ ...CALM, operations: 0 })).toBe('No client has asked anything yet');
   });
 
-  test('says of what it speaks, and of what it does not', () => {
+  test('describes what was and was not checked', () => {
     expect(sayScope(CALM)).toBe('40 operations on 4 keys, up to event 1,200.');
     const all = sayScope({ ...CALM, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] });
     expect(all).toContain('One has no answer');
@@ -45,8 +44,8 @@ describe('the verdict', () => {
   });
 });
 
-describe('the bars of a window', () => {
-  test('lie on one line of time; without an answer they are open to its end', () => {
+describe('operation bars', () => {
+  test('share one time axis, and are open-ended without a response', () => {
     const operations = [operation(1000, 3000), operation(2000, null), operation(3000, 5000)];
     expect(barsOf({ operations }, { from: 1000, until: 5000 })).toEqual([
       { left: 0, width: 50, open: false },
@@ -57,7 +56,7 @@ describe('the bars of a window', () => {
     expect(operations.map(labelOf)).toEqual(['c1 x=1 → version 1', 'c1 x=1 → unknown', 'c1 x=1 → version 1']);
   });
 
-  test('are never too thin to be seen, nor beyond the end', () => {
+  test('have a minimum width and stay within the range', () => {
     const operations = [operation(0, 1_000_000), operation(999_999, 1_000_000)];
     for (const { left, width } of barsOf({ operations }, spanOf({ operations }))) {
       expect(width).toBeGreaterThanOrEqual(2);

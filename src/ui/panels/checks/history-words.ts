@@ -1,10 +1,9 @@
-// The verdict on the clients' history in words, and the operations of a window as bars on one line of time. Pure.
+// Formats the client history check result and lays out its operations as bars.
 import { plural } from '../../../base/words.ts';
 import { nameOf, type Micros } from '../../../base/units.ts';
 import type { HistoryOperation, HistoryReport, HistoryWindow } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../kit/format.ts';
 
-/** `Linearizable.` or what speaks against it. */
 export function verdictOf({ window, undecided, operations }: HistoryReport): 'linearizable' | 'not' | 'undecided' | 'empty' {
   if (window !== null) return 'not';
   if (undecided.length > 0) return 'undecided';
@@ -20,7 +19,7 @@ const VERDICTS = {
 
 export const sayVerdict = (report: HistoryReport): string => VERDICTS[verdictOf(report)];
 
-/** What was judged, and of what the verdict does not speak. */
+/** Describes which operations were checked and which were excluded. */
 export function sayScope({ operations, keys, unknown, stale, forgotten, undecided, event }: HistoryReport): string {
   if (operations === 0) return `Up to event ${formatCount(event)} no request has been sent.`;
   const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatCount(event)}.`];
@@ -41,7 +40,7 @@ export interface Span {
   readonly until: Micros;
 }
 
-/** The stretch of the run in which a window lies, with some air at both ends. */
+/** Returns the time range of a window's operations, padded at both ends. */
 export function spanOf({ operations }: Pick<HistoryWindow, 'operations'>): Span {
   const times = operations.flatMap((o) => (o.answeredAt === null ? [o.invokedAt] : [o.invokedAt, o.answeredAt]));
   const [first, last] = [Math.min(...times), Math.max(...times)];
@@ -49,7 +48,7 @@ export function spanOf({ operations }: Pick<HistoryWindow, 'operations'>): Span 
   return { from: Math.max(0, first - air), until: last + air };
 }
 
-/** An operation as a bar: where it begins and ends, in per cent of the span; open to the right where it has no answer. */
+/** Position of an operation's bar, in percent of the time range. `open` means that the operation has no response. */
 export interface Bar {
   readonly left: number;
   readonly width: number;
@@ -65,6 +64,6 @@ export function barsOf({ operations }: Pick<HistoryWindow, 'operations'>, { from
   });
 }
 
-/** `c1 x? → 1 (version 1)`; what has no answer has an unknown outcome. */
+/** Example: `c1 x? → 1 (version 1)`. An operation without a response is labeled "unknown". */
 export const labelOf = ({ client, operation, told }: HistoryOperation): string =>
   `${nameOf(client)} ${operation} → ${told === '' ? 'unknown' : told}`;

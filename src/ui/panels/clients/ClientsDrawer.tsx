@@ -1,4 +1,3 @@
-// Two things that belong together: a command of one's own, and the load of the clients.
 import { ClientControls } from '../controls/ClientControls.tsx';
 import { CommandForm } from './CommandForm.tsx';
 

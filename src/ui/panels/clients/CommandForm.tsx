@@ -1,5 +1,4 @@
-// A command of one's own: put, get, delete, compare-and-set, to whoever seems to lead or to a node of one's choice; and what became of the
-// latest ones.
+// Form for sending a put, get, delete or compare-and-set to the presumed leader or a chosen node, with a list of recent commands.
 import { useState } from 'react';
 import { Send } from 'lucide-react';
 import type { Operation } from '../../../protocols/common/entry.ts';
@@ -46,7 +45,7 @@ interface HowToReadProps {
   readonly onChange: (mode: ReadMode) => void;
 }
 
-/** Q1–Q5. Leases are given to a world when it begins: where it has none, what happens instead is said. */
+/** Read mode selector (Q1–Q5). Leases are fixed when a world starts, so the help text explains the fallback if there are none. */
 function HowToRead({ mode, disabled, onChange }: HowToReadProps) {
   const leader = useRunState((s) => s.frame?.config.leaseMicros ?? 0) > 0;
   const follower = useRunState((s) => s.frame?.config.followerLeaseMicros ?? 0) > 0;
@@ -77,7 +76,7 @@ function Form() {
     setTried(!operation.ok);
     if (operation.ok) void sendCommand(operation.value, target === 0 ? undefined : target, typed.op === 'get' ? mode : undefined);
   };
-  /** An empty field is not scolded before the person has tried to send. */
+  /** Hides the error of an empty field until the user has tried to submit. */
   const said = (text: string, refusal: string): string => (text === '' && !tried ? '' : refusal);
   const refused = said(typed.key, refuseKey(typed.key)) !== '' || (typed.op !== 'get' && typed.op !== 'delete' && !operationOf(typed).ok);
   return (

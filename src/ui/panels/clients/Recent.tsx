@@ -1,4 +1,4 @@
-// What became of the person's latest commands.
+// Lists the user's recent commands and their results.
 import { useEffect, useRef, useState } from 'react';
 import { Check, CircleDashed, Hourglass } from 'lucide-react';
 import { YOU } from '../../../base/units.ts';
@@ -42,14 +42,14 @@ function seen(kept: Kept, { run, frame }: Pick<RunState, 'run' | 'frame'>): Kept
   return kept.session === session && kept.recent === recent ? kept : { session, recent };
 }
 
-/** Forgotten when another run is opened, and with the drawer. */
+/** Tracks recent commands. The list resets when another run opens or the drawer closes. */
 function useRecent(): readonly RecentCommand[] {
   const [kept, setKept] = useState<Kept>(() => seen({ session: undefined, recent: [] }, useRunState.getState()));
   useEffect(() => useRunState.subscribe((now) => setKept((k) => seen(k, now))), []);
   return kept.recent;
 }
 
-/** Answers that no frame holds any more, from the event in which they came; by the command's name. */
+/** Fetches responses that are missing from the frame out of the event log, keyed by command ID. */
 function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, string>> {
   const [answers, setAnswers] = useState<Readonly<Record<string, string>>>({});
   const asked = useRef(new Set<string>());
@@ -61,20 +61,20 @@ function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, s
       engine
         .request('find-events', { filter, before: null, limit: 1 })
         .then(({ events }) => setAnswers((known) => ({ ...known, [id]: answerIn(events[0]?.text ?? '') })))
-        .catch(() => asked.current.delete(id)); // asked again with the next frame
+        .catch(() => asked.current.delete(id)); // Retry on the next frame.
     }
   }, [recent]);
   return answers;
 }
 
-/** What follows the colon: `You have the answer to you#3 after 40 ms: x=4 is done, version 3.` */
+/** Extracts the response from an event description such as `You have the answer to you#3 after 40 ms: x=4 is done, version 3.` */
 export function answerIn(sentence: string): string {
   const said = /the answer to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(sentence);
   return (said?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
 }
 
 export function sayState({ state, to, attempt, answer, operation }: RecentCommand): string {
-  // The operation stands beside it already.
+  // Omit the operation, which is already displayed next to the status.
   const said = answer.startsWith(`${operation} is `) ? answer.slice(operation.length + 4) : answer;
   if (state === 'answered') return said === '' ? 'answered' : said;
   if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s answer`;

@@ -1,4 +1,3 @@
-// Commands as they are typed, and what becomes of the latest ones in a real world.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
@@ -8,8 +7,8 @@ import { operationOf, refuseKey, refuseValue, refuseVersion, sayNoLease } from '
 import { bringUpTo, MAX_RECENT, type RecentCommand } from './recent.ts';
 import { answerIn, sayState } from './Recent.tsx';
 
-describe('what is typed', () => {
-  test('becomes an operation', () => {
+describe('command form input', () => {
+  test('parses into an operation', () => {
     expect(operationOf({ op: 'put', key: 'x', value: '4', expect: '' })).toEqual({ ok: true, value: { op: 'put', key: 'x', value: '4' } });
     expect(operationOf({ op: 'get', key: 'x', value: '', expect: '' })).toEqual({ ok: true, value: { op: 'get', key: 'x' } });
     expect(operationOf({ op: 'cas', key: 'x', value: '4', expect: '2' })).toEqual({
@@ -18,7 +17,7 @@ describe('what is typed', () => {
     });
   });
 
-  test('is refused with what was found and what was expected', () => {
+  test('is rejected with the actual and expected values', () => {
     expect(refuseKey('')).toBe('Found nothing; expected a key of 1 to 16 characters.');
     expect(refuseKey('a'.repeat(17))).toBe('Found 17 characters; expected a key of at most 16.');
     expect(refuseKey('a b')).toBe('Found a space; expected a key without spaces.');
@@ -29,8 +28,8 @@ describe('what is typed', () => {
   });
 });
 
-describe('the latest commands', () => {
-  test('wait, are answered, and are forgotten by whoever goes back before them', () => {
+describe('recent commands', () => {
+  test('go from waiting to answered, and are dropped after seeking back before them', () => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     const early = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
@@ -53,7 +52,7 @@ describe('the latest commands', () => {
     expect(bringUpTo(recent, early)).toEqual([]);
   });
 
-  test('an answer is read from the sentence of its event', () => {
+  test('extracts a response from the event description', () => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, world.now);
@@ -65,7 +64,7 @@ describe('the latest commands', () => {
     expect(sentences.filter((s) => s !== '')).toEqual(['x=4 is done, version 1']);
   });
 
-  test('a read says how it was answered, and a stale one how old it may be', () => {
+  test('reports the mode of a read, and the age of a stale read', () => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'stale' }, world.now);
@@ -78,21 +77,21 @@ describe('the latest commands', () => {
     expect(answerIn(old)).toBe('x is 4, version 1; at least 1 slot behind');
   });
 
-  test('where the world has no leases, it is said', () => {
+  test('explains the fallback when the world has no leases', () => {
     expect(sayNoLease('leader-lease', false, false)).toContain('no leases');
     expect(sayNoLease('follower-lease', true, false)).toContain('no follower leases');
     expect(sayNoLease('follower-lease', true, true)).toBe('');
     expect(sayNoLease('quorum', false, false)).toBe('');
   });
 
-  test('nothing new is the same list', () => {
+  test('returns the same array if nothing changed', () => {
     const world = makeWorld({ config: DEFAULT_CONFIG });
     const frame = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
     const recent: readonly RecentCommand[] = [];
     expect(bringUpTo(recent, frame)).toBe(recent);
   });
 
-  test('are bounded, and said in words', () => {
+  test('are limited in number and have a status text', () => {
     const of = (n: number): RecentCommand => ({
       id: `you#${n}`,
       operation: 'x?',

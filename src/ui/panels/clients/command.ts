@@ -1,4 +1,4 @@
-// A command as the person types it: what may stand in each field, and the operation that comes of it. Pure.
+// Validates the command form and converts it to an operation.
 import { ok, refuse, type Result } from '../../../base/result.ts';
 import type { Operation } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
@@ -17,7 +17,7 @@ export interface Typed {
 
 export const needsValue = (op: Operation['op']): boolean => op === 'put' || op === 'cas';
 
-/** What is wrong with a field, or ''. */
+/** Returns an error message, or '' if the key is valid. */
 export function refuseKey(key: string): string {
   return refuseText(key, MAX_KEY, 'a key');
 }
@@ -40,7 +40,7 @@ export function refuseVersion(expect: string): string {
   return `Found ${expect.trim() === '' ? 'nothing' : `“${expect}”`}; expected a version: a whole number, 0 where the key must be absent.`;
 }
 
-/** The operation, or the first refusal. */
+/** Returns the operation, or the first validation error. */
 export function operationOf({ op, key, value, expect }: Typed): Result<Operation> {
   const refusal = refuseKey(key) || (needsValue(op) ? refuseValue(value) : '') || (op === 'cas' ? refuseVersion(expect) : '');
   if (refusal !== '') return refuse(refusal);
@@ -54,7 +54,7 @@ export function operationOf({ op, key, value, expect }: Typed): Result<Operation
   }
 }
 
-/** Where the world has no such lease, what a read that asks for it meets instead (Q3, Q4). */
+/** Explains what happens to a lease read if the world has no such lease (Q3, Q4). Returns '' otherwise. */
 export function sayNoLease(mode: ReadMode, leader: boolean, follower: boolean): string {
   if (mode === 'leader-lease' && !leader) return ' This world has no leases: the quorum is asked each time.';
   if (mode === 'follower-lease' && !(leader && follower)) return ' This world has no follower leases: no follower can answer so.';

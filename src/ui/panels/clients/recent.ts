@@ -1,5 +1,5 @@
-// The person's latest commands and what became of them, gathered from the frames as they come. A frame holds each session's last command
-// only; the list remembers a few more, and forgets those that lie after the moment shown.
+// Accumulates the user's recent commands from frames, which hold only the last command of each session. Commands later than the playhead
+// are dropped.
 import { YOU, type Micros } from '../../../base/units.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
@@ -10,18 +10,18 @@ export interface RecentCommand {
   readonly operation: string;
   readonly state: 'waiting' | 'unknown' | 'answered';
   readonly since: Micros;
-  /** waiting, unknown: to whom, and which attempt it is. */
+  /** Target node of the latest attempt, while the command is unanswered. */
   readonly to: number;
   readonly attempt: number;
-  /** The answer in words. */
+  /** Response text. */
   readonly answer: string;
-  /** How it is read, where not through the log. */
+  /** Read mode, if the read does not go through the log. */
   readonly mode?: ReadMode;
 }
 
 export const MAX_RECENT = 8;
 
-/** `recent` brought up to the frame, newest first. */
+/** Merges the frame's commands into `recent`, newest first. */
 export function bringUpTo(recent: readonly RecentCommand[], frame: Pick<Frame, 'clients' | 'at'>): readonly RecentCommand[] {
   const now = frame.clients.filter((c) => c.id === YOU && c.operation !== '').map(commandOf);
   const before = recent.filter((r) => r.since < frame.at && !now.some((n) => n.id === r.id)).map((r) => settle(r, frame));
@@ -30,7 +30,7 @@ export function bringUpTo(recent: readonly RecentCommand[], frame: Pick<Frame, '
 }
 
 function commandOf(c: ClientFrame): RecentCommand {
-  // How old a stale answer is stands in the sentence of its event only.
+  // The age of a stale response appears only in its event description.
   const answered = c.state === 'idle' && c.mode !== 'stale';
   return {
     id: `${c.name}#${c.sequence}`,
@@ -44,12 +44,12 @@ function commandOf(c: ClientFrame): RecentCommand {
   };
 }
 
-/** The answer without the operation that it begins with. */
+/** Returns the response without its operation prefix. */
 function answerOf({ last, operation }: ClientFrame): string {
   return last.startsWith(`${operation}: `) ? last.slice(operation.length + 2) : last;
 }
 
-// A session that is no longer listed has been answered: the list of a frame leaves out only idle ones.
+// Frames omit only idle sessions, so a command whose session is missing has been answered.
 function settle(r: RecentCommand, frame: Pick<Frame, 'clients'>): RecentCommand {
   const session = frame.clients.find((c) => r.id.startsWith(`${c.name}#`));
   return r.state === 'answered' || session?.state === 'waiting' ? r : { ...r, state: 'answered' };

@@ -1,4 +1,4 @@
-// Rules that can be turned off, to see what they are for. Only a new world can be broken, and it is marked as broken everywhere.
+// Switches that disable safety rules, to demonstrate their purpose. They apply only to a new world, which is then labeled as broken.
 import { Hammer, Search } from 'lucide-react';
 import { SHIPPED } from '../../../protocols/paxos/algorithm/shipped.ts';
 import { SWITCH_NAMES, SWITCHES, type SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';

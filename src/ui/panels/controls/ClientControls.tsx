@@ -1,11 +1,11 @@
-// The load that the clients make.
+// Controls for the client workload.
 import type { FieldName } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { plainOf } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
 import { Parts } from './Parts.tsx';
 
-/** What means nothing under the other kind of load. */
+/** Field that does not apply to each load model. */
 const OTHER_KIND = { closed: 'openPerSecond', open: 'thinkMicros' } as const satisfies Record<string, FieldName>;
 
 export function ClientControls() {

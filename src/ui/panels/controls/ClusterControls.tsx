@@ -1,5 +1,5 @@
-// The cluster: who its members are, what only a new world can have (size, kind of election, seed, leases, rules turned off), and what can change as
-// it runs. All but the members is made from the table of fields.
+// Cluster controls: membership, live settings, and settings that need a new world (size, election, seed, leases, rule switches). All but
+// membership are generated from the field table.
 import type { FieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { BreakRules } from './BreakRules.tsx';
@@ -9,7 +9,7 @@ import { Members } from './Members.tsx';
 import { NewWorld } from './NewWorld.tsx';
 import { DraftField, NEW_WORLD, Parts } from './Parts.tsx';
 
-/** The seed comes last: it means something once the rest is set. */
+/** The seed is last because it is meaningful only once the other settings are fixed. */
 const SIZE_AND_ELECTION: readonly FieldName[] = [...plainOf('cluster', false).filter((name) => name !== 'seed'), 'seed'];
 
 export function ClusterControls() {

@@ -1,4 +1,4 @@
-// The disks: how long a sync takes, for all nodes or for each; what kind of device that is; when it syncs; and what can go wrong with one of them.
+// Disk controls: sync latency (shared or per node), device presets, sync policy and faults.
 import { useRef, useState } from 'react';
 import { Hammer } from 'lucide-react';
 import { answersEarly, CACHE_MICROS, DEFAULT_CONFIG, type Config, type FieldName } from '../../../core/sim/config.ts';
@@ -14,7 +14,7 @@ import { formatNumber, nodeSyncs, plainOf, sliderShape } from './field-values.ts
 import { AT_ONCE, LiveFields } from './LiveFields.tsx';
 import { Parts } from './Parts.tsx';
 
-/** The latency itself, and what the device presets set, stand at the head; then how writes are synced. */
+/** Fields shown first, next to the device presets. */
 const AT_THE_HEAD: readonly FieldName[] = ['syncMicros'];
 const SYNCING: readonly FieldName[] = ['syncPolicy', 'groupSize', 'groupMicros'];
 
@@ -56,12 +56,12 @@ export function DiskControls() {
   );
 }
 
-/** What kind of device all disks are. Of devices passed over quickly by the arrow keys only the last is set; what differs alone is an input. All are one act. */
+/** Returns the current device preset and a debounced setter. Only the changed fields are sent, as a single action. */
 function useDevice(config: Config): readonly [string, (value: string) => void] {
   const [shown, send] = usePending(deviceOf(config));
   const last = useRef<Device | null>(null);
   const set = async (next: Device): Promise<void> => {
-    // The frame may be older than what was sent last.
+    // The frame may not reflect the last preset sent yet.
     const before = last.current ?? next;
     const now = useRunState.getState().frame!.config;
     last.current = next;
@@ -126,7 +126,7 @@ interface NodeSyncProps {
   readonly disabled: boolean;
 }
 
-/** Set to what all have, a node's disk is as the others' again. */
+/** Per-node latency slider. Setting it to the shared value removes the override. */
 function NodeSync({ node, micros, own, common, disabled }: NodeSyncProps) {
   const [shown, send] = usePending(micros);
   return (

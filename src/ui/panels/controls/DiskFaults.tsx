@@ -1,4 +1,4 @@
-// What can go wrong with one node's disk, each with what it does, and why it cannot be done now where that is so.
+// Disk faults for one node, each with its effect or the reason that it is unavailable.
 import { formatSpan } from '../../../base/words.ts';
 import { useEffect, useState } from 'react';
 import { nameOf, type NodeId } from '../../../base/units.ts';
@@ -87,10 +87,10 @@ function Stall({ node, disabled }: NodeProps) {
   );
 }
 
-/** Records offered for damage: the newest. */
+/** Number of most recent records that can be selected for corruption. */
 const ROWS = 24;
 
-/** D7: only of a node that is down; a running one would not read the record again. */
+/** D7: corrupts a record of a crashed node only, because a running node would not read the record again. */
 function Damage({ node, disabled }: NodeProps) {
   const down = node.status === 'crashed';
   const rows = useNewestRows(node, down);
@@ -141,7 +141,7 @@ function useNewestRows({ id, disk }: NodeFrame, wanted: boolean): readonly Row[]
     if (wanted)
       engine.request('stored-rows', { node: id, from: Math.max(0, written - ROWS), count: ROWS }).then(
         (found) => shown && setRows(found.rows),
-        () => shown && setRows(NO_ROWS), // nothing can be offered; the button stays grey
+        () => shown && setRows(NO_ROWS), // No records to offer, so the button stays disabled.
       );
     return () => {
       shown = false;

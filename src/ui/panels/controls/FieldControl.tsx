@@ -1,5 +1,4 @@
-// One field of the configuration as a control: slider, number, segments or switch, made from the table's entry. `LiveField` makes an input of
-// every change; the plain control leaves that to whoever uses it.
+// Renders a config field as the control that its table entry specifies. `LiveField` also sends each change to the running world.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
 import { checkField, DEFAULT_CONFIG, type FieldName, type ProtocolName } from '../../../core/sim/config.ts';
@@ -19,12 +18,12 @@ interface FieldControlProps {
   readonly value: FieldValue;
   readonly note?: string | undefined;
   readonly disabled?: boolean;
-  /** Of the world that it is for; absent: the running one. A setting that the protocol does not read is not shown. */
+  /** Protocol of the world being configured; defaults to the running one. Fields that the protocol ignores are hidden. */
   readonly protocol?: ProtocolName | undefined;
   readonly onCommit: (value: FieldValue) => void;
 }
 
-/** Four labels of this length still fit side by side. */
+/** Maximum label length at which four labels fit side by side. */
 const SHORT_LABEL = 5;
 
 export function FieldControl({ name, value, note, disabled = false, protocol: given, onCommit }: FieldControlProps) {
@@ -62,7 +61,7 @@ export function FieldControl({ name, value, note, disabled = false, protocol: gi
   );
 }
 
-/** Taken on Enter and when the field is left. Empty is the default. */
+/** Text setting, committed on Enter or blur. An empty value means the default. */
 function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
   const [refusal, setRefusal] = useState('');
   const { label, does, initial } = FIELDS[name];
@@ -96,7 +95,7 @@ interface SeedFieldProps {
   readonly onCommit: (value: number) => void;
 }
 
-/** Seeds are copied and compared, not slid to. */
+/** Seeds use a number field instead of a slider, because they are copied and compared exactly. */
 function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) {
   const initial = DEFAULT_CONFIG.seed;
   return (
@@ -121,12 +120,14 @@ function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) 
   );
 }
 
-/** A thumb moved by a held key makes one input, not one for each step. */
+/** Debounce delay, so that holding a key on a slider sends only one input. */
 const SETTLE_MILLIS = 220;
-/** How long a value that was sent may stand before the frame shows it. */
+/** How long a sent value stays displayed while waiting for the frame to reflect it. */
 const SHOWN_WITHIN_MILLIS = 600;
 
-/** What was just chosen, sent when it has settled, and shown until the world shows it: the control must not spring back meanwhile. */
+/**
+ * Debounces a control's changes and shows the new value optimistically, so that the control does not jump back before the world updates.
+ */
 export function usePending<T>(value: T): readonly [T, (chosen: T, send: () => Promise<unknown>) => void] {
   const [pending, setPending] = useState<{ readonly value: T; readonly sent: boolean } | null>(null);
   const waiting = useRef<{ readonly send: () => Promise<unknown>; readonly timer: ReturnType<typeof setTimeout> } | null>(null);
@@ -142,7 +143,7 @@ export function usePending<T>(value: T): readonly [T, (chosen: T, send: () => Pr
     clearTimeout(last.timer);
     void last.send().then(() => setPending((p) => (p === null ? null : { ...p, sent: true })));
   }, []);
-  // A drawer that closes must not swallow what was chosen in it.
+  // Send any pending change when the drawer closes.
   useEffect(() => flush, [flush]);
   const choose = (chosen: T, send: () => Promise<unknown>): void => {
     if (waiting.current !== null) clearTimeout(waiting.current.timer);
@@ -152,7 +153,7 @@ export function usePending<T>(value: T): readonly [T, (chosen: T, send: () => Pr
   return [pending === null ? value : pending.value, choose];
 }
 
-/** A field that takes effect in the running world, as an input, when the control is let go. Nothing where the run’s engine does not know it. */
+/** A field that sends its change to the running world when the control is released. Hidden if the run's engine lacks the setting. */
 export function LiveField({ name }: { readonly name: FieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);

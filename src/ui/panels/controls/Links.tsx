@@ -1,4 +1,4 @@
-// Single links: one direction cut, the other whole. Messages go out and no answer comes back, or the other way round.
+// Controls for cutting a link in one direction only.
 import { useState } from 'react';
 import { ArrowRight, Link2, Scissors } from 'lucide-react';
 import { nameOf, type NodeId } from '../../../base/units.ts';

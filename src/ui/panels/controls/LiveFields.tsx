@@ -1,4 +1,4 @@
-// A section of fields that take effect in the running world, and says so once, at its head.
+// A section of fields that apply to the running world immediately.
 import type { ReactNode } from 'react';
 import type { FieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';

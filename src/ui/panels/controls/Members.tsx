@@ -1,5 +1,5 @@
-// Who the members are, and the change of them through the log: a node is added as a learner, members are ticked, the leader is asked. What the
-// change waits for is said as it happens.
+// Membership form: add a node as a learner, select the members, and request the change from the leader. Shows the progress of a pending
+// change.
 import { useState } from 'react';
 import { CirclePlus, Replace, UserCheck } from 'lucide-react';
 import { nameOf, type NodeId } from '../../../base/units.ts';
@@ -14,7 +14,7 @@ import { Status } from '../../kit/Status.tsx';
 import { AT_ONCE } from './LiveFields.tsx';
 import { changeUnderWay, listMembers, lost, membersNow, refuseMembers, sayMember } from './membership.ts';
 
-/** Votes are counted in the bits of a word (core/sim/faults.ts). */
+/** Limited because votes are counted in a bit mask (core/sim/faults.ts). */
 const MAX_NODES = 15;
 
 const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly says: string }[] = [
@@ -30,7 +30,7 @@ const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: str
   },
 ];
 
-/** What is ticked stays until the members have changed. */
+/** The form is keyed by the member list, so the selection resets when the membership changes. */
 export function Members() {
   const frame = useRunState((s) => s.frame);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
@@ -120,7 +120,7 @@ interface LostProps {
   readonly disabled: boolean;
 }
 
-/** D8: its promises and votes are gone, so it may not vote as before; a new node takes its place. */
+/** D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
 function Lost({ frame, policy, disabled }: LostProps) {
   const changing = changeUnderWay(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;

@@ -1,4 +1,3 @@
-// The network: how messages travel, and which links are cut.
 import { Links } from './Links.tsx';
 import { plainOf } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';

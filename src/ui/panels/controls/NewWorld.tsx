@@ -1,5 +1,4 @@
-// What was changed and waits for a new world: stays in sight at the foot of the drawer until it is begun or discarded. A world with a rule
-// off is confirmed first.
+// Drawer footer that lists pending settings and starts a new world with them. A world with a disabled rule needs confirmation.
 import { useState } from 'react';
 import { Hammer, Play } from 'lucide-react';
 import { answersEarly, isBroken, type Config } from '../../../core/sim/config.ts';

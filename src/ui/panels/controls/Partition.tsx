@@ -1,5 +1,4 @@
-// Splits the network: which nodes stand on which side, cut, heal. A press on a node moves it to the other side; each side says whether it can
-// still choose anything.
+// Creates and heals a network partition. Clicking a node moves it to the other side, and each side shows whether it has a quorum.
 import { useState } from 'react';
 import { Link2, Scissors } from 'lucide-react';
 import { nameOf, type NodeId } from '../../../base/units.ts';
@@ -74,7 +73,7 @@ function Sides({ frame, disabled }: { readonly frame: Frame; readonly disabled: 
   );
 }
 
-/** The largest side without a quorum that the leader can be in. */
+/** Returns the largest minority that includes the leader. */
 function minorityWith(leader: NodeId | null, nodes: readonly NodeId[]): readonly NodeId[] {
   const size = Math.max(1, Math.ceil(nodes.length / 2) - 1);
   const order = leader === null ? nodes : [leader, ...nodes.filter((n) => n !== leader)];

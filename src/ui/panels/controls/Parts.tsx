@@ -1,5 +1,5 @@
-// Fields under the headings that the table gives them, folded: the line says what is set, so that a drawer of forty controls can be read at once.
-// Those that need a new world stand in the form of one.
+// Collapsible sections of config fields, each with a one-line summary of its non-default values. Fields that need a new world edit the
+// draft.
 import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { DEFAULT_CONFIG, type Config, type FieldName, type ProtocolName } from '../../../core/sim/config.ts';
@@ -13,7 +13,7 @@ import { AT_ONCE } from './LiveFields.tsx';
 
 export const NEW_WORLD = 'changes begin a new world';
 
-/** Every part of the group that has a heading. Regions have an editor of their own. */
+/** Renders the group's titled sections, except regions, which have their own editor. */
 export function Parts({ group, live }: { readonly group: FieldGroup; readonly live: boolean }) {
   return partsOf(group, live)
     .filter(({ part }) => part !== '' && part !== REGIONS_PART)
@@ -47,7 +47,7 @@ function Fold({ title, note, fields, children }: FoldProps) {
   );
 }
 
-/** What is set otherwise than by default, or that nothing is. */
+/** Summarizes which of the fields differ from their defaults. */
 export function sayChanged(config: Config, fields: readonly FieldName[]): string {
   const unknown = useRunState.getState().frame?.unknownSettings;
   const changed = fields.filter((name) => unknown?.includes(name) !== true && config[name] !== DEFAULT_CONFIG[name]);
@@ -55,7 +55,7 @@ export function sayChanged(config: Config, fields: readonly FieldName[]): string
   return changed.length === 1 ? formatValue(changed[0]!, config[changed[0]!]) : `${changed.length} changed`;
 }
 
-/** A field of the world that would begin. */
+/** A field that edits the draft of the next world. */
 export function DraftField({ name }: { readonly name: FieldName }) {
   const running = useRunState((s) => s.frame?.config[name]) ?? DEFAULT_CONFIG[name];
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);

@@ -1,4 +1,4 @@
-// The regions of the running world. Nothing where the run's engine knows none.
+// Region settings of the running world. Hidden if the run's engine does not support regions.
 import { Scale } from 'lucide-react';
 import type { Config, FieldName } from '../../../core/sim/config.ts';
 import { longerTimeouts } from '../../../core/sim/deployments.ts';

@@ -1,4 +1,3 @@
-// Fields as controls show them, the draft of a new world, cuts in words.
 import { describe, expect, test } from 'vitest';
 import { checkConfig, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { deviceOf, DEVICES } from '../../../core/sim/devices.ts';
@@ -11,17 +10,17 @@ import { choiceLabel, choiceSays, fieldsOf, formatNumber, formatValue, nodeSyncs
 import { sayChanged } from './Parts.tsx';
 
 describe('fields', () => {
-  test('every field stands in one group, live or not', () => {
+  test('every field belongs to exactly one group', () => {
     const groups = ['cluster', 'network', 'disks', 'clients'] as const;
     const all = groups.flatMap((g) => [...fieldsOf(g, true), ...fieldsOf(g, false)]);
     expect([...all].sort()).toEqual([...FIELD_NAMES].sort());
     const lasting = groups.flatMap((g) => fieldsOf(g, false));
     expect(lasting).toEqual(FIELD_NAMES.filter((name) => !FIELDS[name].live));
-    // Only the cluster's drawer has the form of a new world.
+    // Only the cluster drawer has the new-world form.
     expect(fieldsOf('cluster', false)).toEqual(lasting);
   });
 
-  test('every heading of the table is a part, and every field stands in one', () => {
+  test('each heading forms a section, and every field is in a section', () => {
     expect(partsOf('cluster', true).map((p) => p.part)).toEqual([
       '',
       'Links that fail in part',
@@ -33,20 +32,20 @@ describe('fields', () => {
     expect(partsOf('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
     const fields = (live: boolean) => partsOf('cluster', live).flatMap((p) => p.fields);
     expect([...fields(true)].sort()).toEqual([...fieldsOf('cluster', true)].sort());
-    // What is seldom needed is folded away, and what is needed first is not.
+    // Rarely used fields are in collapsed sections; common ones are not.
     expect(partsOf('network', true).map((p) => p.part)).toEqual(['Bandwidth and order', '', 'Regions']);
     expect(partsOf('disks', true).map((p) => p.part)).toEqual(['', 'Throughput and recovery', 'Jitter and stalls']);
     expect(partsOf('clients', true).map((p) => p.part)).toEqual(['', 'Reads and keys']);
     expect(plainOf('network', true)).toEqual(['delayMicros', 'jitterMicros', 'lossPpm', 'duplicatePpm', 'byHand']);
   });
 
-  test('what is set is said in the line of a folded part', () => {
+  test('a collapsed section summarizes its changed fields', () => {
     expect(sayChanged(DEFAULT_CONFIG, ['batchSize', 'batchMicros'])).toBe('by default');
     expect(sayChanged({ ...DEFAULT_CONFIG, batchSize: 8 }, ['batchSize', 'batchMicros'])).toBe('8');
     expect(sayChanged({ ...DEFAULT_CONFIG, batchSize: 8, batchMicros: 5_000 }, ['batchSize', 'batchMicros'])).toBe('2 changed');
   });
 
-  test('choices and zeros in words; the unsafe are called unsafe', () => {
+  test('choices and zero values have labels, and unsafe choices are marked', () => {
     expect(choiceLabel('syncPolicy', 'early')).toContain('unsafe');
     expect(choiceLabel('syncPolicy', 'background')).toContain('unsafe');
     expect(choiceLabel('election', 'lazy')).toBe('Lazy');
@@ -58,7 +57,7 @@ describe('fields', () => {
     }
   });
 
-  test('numbers stand in the unit that a person reads', () => {
+  test('numbers are formatted in readable units', () => {
     expect(formatNumber('syncMicros', 100)).toBe('100 µs');
     expect(formatNumber('syncMicros', 8000)).toBe('8 ms');
     expect(formatNumber('lossPpm', 25_000)).toBe('2.5 %');
@@ -68,7 +67,7 @@ describe('fields', () => {
     expect(formatValue('election', 'lazy')).toBe('lazy');
   });
 
-  test('every position of every slider is a value that the field takes, and the default can be reached', () => {
+  test('every slider position is a valid value, and both ends of the range are reachable', () => {
     for (const name of FIELD_NAMES) {
       const spec = FIELDS[name];
       if (spec.type !== 'number' || name === 'seed') continue;
@@ -76,7 +75,7 @@ describe('fields', () => {
       for (let p = 0; p <= track.last; p++) {
         const value = track.toValue(p);
         expect(checkConfig({ [name]: value }), `${name} at ${p}: ${value}`).toMatchObject({ ok: true });
-        // Otherwise an arrow key would be stuck there.
+        // Otherwise the arrow keys would get stuck at this position.
         expect(track.toPosition(value), `${name} at ${value}`).toBe(p);
       }
       expect(track.toValue(0)).toBe(spec.min);
@@ -100,13 +99,13 @@ describe('fields', () => {
 describe('the draft of a new world', () => {
   const running = { ...DEFAULT_CONFIG, delayMicros: 33_000, nodeSyncMicros: [null, null, null, null, 9000] };
 
-  test('keeps what is set now and takes what was changed', () => {
+  test('applies the draft on top of the current settings', () => {
     const config = draftedConfig(running, { fields: { nodes: 3 }, switches: ['own-value'] });
     expect(config).toMatchObject({ nodes: 3, delayMicros: 33_000, nodeSyncMicros: [null, null, null], switches: ['own-value'] });
     expect(checkConfig(config).ok).toBe(true);
   });
 
-  test('says what differs; nothing, where it was changed back', () => {
+  test('lists the changes and omits reverted ones', () => {
     expect(draftChanges(running, { fields: { nodes: 5 }, switches: null })).toEqual([]);
     expect(draftChanges(running, { fields: { nodes: 7, election: 'lazy' }, switches: ['amnesia'] })).toEqual([
       'nodes 7',
@@ -116,7 +115,7 @@ describe('the draft of a new world', () => {
     expect(draftChanges({ ...running, switches: ['amnesia'] }, { fields: {}, switches: [] })).toEqual(['the rule “Amnesia” on again']);
   });
 
-  test('the world is named after what it is', () => {
+  test('derives the world title from the config', () => {
     expect(worldTitle({ ...running, nodes: 1, seed: 7 })).toBe('1 node, seed 7');
     expect(worldTitle({ ...running, switches: ['own-value'] })).toBe('Broken: own-value (5 nodes, seed 42)');
   });
@@ -130,7 +129,7 @@ describe('cuts', () => {
     return world.network.cuts();
   };
 
-  test('a partition is seen as one', () => {
+  test('recognizes a partition', () => {
     const cuts = cutsAfter({
       kind: 'partition',
       groups: [
@@ -145,19 +144,19 @@ describe('cuts', () => {
     expect(sayCuts(cuts, nodes)).toBe('The network is split: n1 n2 | n3 n4 n5.');
   });
 
-  test('single links are listed, both ways and one way', () => {
+  test('lists two-way and one-way cuts', () => {
     const cuts = cutsAfter({ kind: 'cut', from: 1, to: 2 }, { kind: 'cut', from: 2, to: 1 }, { kind: 'cut', from: 3, to: 4 });
     expect(cutLinks(cuts)).toEqual({ both: [[1, 2]], oneWay: [[3, 4]] });
     expect(sidesOf(cuts, nodes)).toBeNull();
     expect(sayCuts(cuts, nodes)).toBe('Cut: n1 ↔ n2, n3 → n4.');
   });
 
-  test('an isolated node is a side of its own; healed, nothing is cut', () => {
+  test('treats an isolated node as its own side, and reports no cuts after healing', () => {
     expect(sayCuts(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is split: n1 n3 n4 n5 | n2.');
     expect(sayCuts(cutsAfter({ kind: 'isolate', node: 2 }, { kind: 'heal' }), nodes)).toBe('');
   });
 
-  test('each side is told whether it can choose', () => {
+  test('reports whether a side has a quorum', () => {
     expect(saySide(3, 5, DEFAULT_CONFIG)).toBe('3 of 5: a quorum');
     expect(saySide(2, 5, { ...DEFAULT_CONFIG, quorum1: 4, quorum2: 2 })).toBe('2 of 5: a quorum in Phase 2 only');
     expect(saySide(2, 4, DEFAULT_CONFIG)).toBe('2 of 4: no quorum');

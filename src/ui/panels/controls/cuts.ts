@@ -1,11 +1,11 @@
-// What is cut, in words: a partition where the cuts make one, otherwise link by link; and what each side of a partition can do. Pure.
+// Describes cut links, as a partition if they form one and otherwise link by link.
 import { isClient, nameOf, type Address, type NodeId } from '../../../base/units.ts';
 import type { Config } from '../../../core/sim/config.ts';
 import { quorumIn } from '../../../core/sim/quorums.ts';
 
 export type Cut = readonly [Address, Address];
 
-/** Cuts between nodes, put in order for a person: both ways together, then one-way ones. */
+/** Cuts between nodes, grouped into two-way and one-way cuts. */
 export interface CutLinks {
   readonly both: readonly Cut[];
   readonly oneWay: readonly Cut[];
@@ -18,7 +18,7 @@ export function cutLinks(cuts: readonly Cut[]): CutLinks {
   return { both: between.filter((c) => isBoth(c) && c[0] < c[1]), oneWay: between.filter((c) => !isBoth(c)) };
 }
 
-/** The sides, where the cuts separate the nodes into parts and cut nothing else; otherwise null. */
+/** Returns the sides if the cuts form exactly a partition, otherwise null. */
 export function sidesOf(cuts: readonly Cut[], nodes: readonly NodeId[]): readonly (readonly NodeId[])[] | null {
   const { both, oneWay } = cutLinks(cuts);
   if (both.length === 0 || oneWay.length > 0) return null;
@@ -34,7 +34,7 @@ export function sidesOf(cuts: readonly Cut[], nodes: readonly NodeId[]): readonl
   return sides.length > 1 && clean ? sides : null;
 }
 
-/** What is cut now, as one sentence; '' when nothing is. */
+/** Describes the current cuts in one sentence, or returns '' if there are none. */
 export function sayCuts(cuts: readonly Cut[], nodes: readonly NodeId[]): string {
   const sides = sidesOf(cuts, nodes);
   if (sides !== null) return `The network is split: ${sides.map((s) => s.map(nameOf).join(' ')).join(' | ')}.`;
@@ -45,7 +45,7 @@ export function sayCuts(cuts: readonly Cut[], nodes: readonly NodeId[]): string 
   return alone.length === 0 ? '' : `Cut off from the clients: ${alone.map(nameOf).join(', ')}.`;
 }
 
-/** What a side of a partition can do: `3 of 5: a quorum`. */
+/** Describes whether a partition side has a quorum, such as `3 of 5: a quorum`. */
 export function saySide(side: number, all: number, config: Config): string {
   const elects = side >= quorumIn(config, 'phase1', all);
   const chooses = side >= quorumIn(config, 'phase2', all);

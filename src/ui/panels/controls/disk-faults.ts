@@ -1,13 +1,13 @@
-// The faults of one disk that need no more than a node: what each does, and why it cannot happen now. Pure.
+// Disk faults that take only a node as argument, with their descriptions and availability.
 import { nameOf } from '../../../base/units.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 
 export interface Fault {
   readonly act: 'crash' | 'crash-write' | 'restart' | 'fill' | 'free' | 'battery' | 'lose';
   readonly label: string;
-  /** One sentence. */
+  /** One-sentence description of the effect. */
   readonly does: string;
-  /** Why not now, or ''. */
+  /** Reason that the fault is unavailable, or ''. */
   readonly refusal: string;
   readonly look: 'plain' | 'danger' | 'primary';
 }
@@ -90,7 +90,7 @@ function lose({ status }: NodeFrame): Fault {
   };
 }
 
-/** A stored row in a few words, from its text as stored: `9: vote in slot 7`. */
+/** Builds a short label from a stored row's text, such as `9: vote in slot 7`. */
 export function recordLabel({ lsn, text }: { readonly lsn: number; readonly text: string }): string {
   const type = /"type":"(\w+)"/.exec(text)?.[1] ?? 'record';
   const slot = /"slot":(\d+)/.exec(text)?.[1];

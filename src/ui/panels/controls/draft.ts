@@ -1,4 +1,4 @@
-// Settings that only a new world can take, as the person has changed them and not begun yet. They stay while drawers open and close.
+// Pending settings that apply only to a new world. They survive opening and closing drawers.
 import { create } from 'zustand';
 import type { Config, FieldName } from '../../../core/sim/config.ts';
 import { FIELDS } from '../../../core/sim/fields.ts';
@@ -8,7 +8,7 @@ import { formatValue, type FieldValue } from './field-values.ts';
 
 export interface Draft {
   readonly fields: Partial<Record<FieldName, FieldValue>>;
-  /** Null: as in the running world. */
+  /** Null keeps the running world's rule switches. */
   readonly switches: readonly AnySwitch[] | null;
 }
 
@@ -29,7 +29,7 @@ export function draftSwitch(name: AnySwitch, on: boolean, running: readonly AnyS
   });
 }
 
-/** The configuration of the world that would begin: the running one's live settings, and the draft. */
+/** Returns the new world's config: the running config with the draft applied. */
 export function draftedConfig(running: Config, { fields, switches }: Draft): Config {
   const config: Config = { ...running, ...(fields as Partial<Config>) };
   return {
@@ -39,7 +39,7 @@ export function draftedConfig(running: Config, { fields, switches }: Draft): Con
   };
 }
 
-/** What differs from the running world, in words; empty when nothing does. */
+/** Lists the differences between the draft and the running world as text. */
 export function draftChanges(running: Config, draft: Draft): readonly string[] {
   const changes: string[] = [];
   for (const [name, value] of Object.entries(draft.fields) as [FieldName, FieldValue][])
@@ -55,7 +55,6 @@ export function draftChanges(running: Config, draft: Draft): readonly string[] {
 const rules = (names: readonly AnySwitch[]): string =>
   `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${ruleWords(name)}”`).join(', ')}`;
 
-/** What the new world is called. */
 export function worldTitle(config: Config): string {
   const size = config.nodes === 1 ? '1 node' : `${config.nodes} nodes`;
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;

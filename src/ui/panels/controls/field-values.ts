@@ -1,5 +1,5 @@
-// How a field of the configuration is shown and chosen: in which unit, on which scale, in which steps. The fields themselves, their ranges
-// and their sentences stand in core/sim/config.ts; values stay in the table's own units here.
+// Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config.ts, and values keep that
+// table's units.
 import { formatSpan } from '../../../base/words.ts';
 import type { Config, FieldName, ProtocolName } from '../../../core/sim/config.ts';
 import type { FieldSpec } from '../../../core/sim/field-spec.ts';
@@ -11,15 +11,15 @@ export type FieldValue = number | string | boolean;
 export type FieldGroup = FieldSpec['group'];
 
 const PPM_PER_PERCENT = 10_000;
-/** From this ratio of the ends of a range on, equal ways along a slider are equal factors. */
+/** Minimum max/min ratio at which a slider becomes logarithmic. */
 const LOG_FROM_RATIO = 100;
 
-/** The fields of a group, in the table's order. `live`: those that take effect at once, or those that need a new world. */
+/** Returns a group's fields in table order: those that apply immediately if `live`, otherwise those that need a new world. */
 export function fieldsOf(group: FieldGroup, live: boolean): readonly FieldName[] {
   return (Object.keys(FIELDS) as FieldName[]).filter((name) => FIELDS[name].group === group && FIELDS[name].live === live);
 }
 
-/** The fields of a group without a heading of their own come first, under ''. */
+/** Splits a group's fields into sections by heading. Fields without a heading are under ''. */
 export function partsOf(group: FieldGroup, live: boolean): readonly { readonly part: string; readonly fields: readonly FieldName[] }[] {
   const parts = new Map<string, FieldName[]>();
   for (const name of fieldsOf(group, live)) {
@@ -29,11 +29,11 @@ export function partsOf(group: FieldGroup, live: boolean): readonly { readonly p
   return [...parts].map(([part, fields]) => ({ part, fields }));
 }
 
-/** The fields of a group without a heading of their own. */
+/** Returns the group's fields that have no section heading. */
 export const plainOf = (group: FieldGroup, live: boolean): readonly FieldName[] =>
   partsOf(group, live).find(({ part }) => part === '')?.fields ?? [];
 
-/** A number of the table in the unit that a person reads: `1.5 ms`, `2.5 %`, `8`. */
+/** Formats a numeric field in a readable unit, such as `1.5 ms`, `2.5 %` or `8`. */
 export function formatNumber(name: FieldName, value: number): string {
   const spec = FIELDS[name];
   if (spec.type !== 'number') return String(value);
@@ -61,7 +61,7 @@ interface Choice {
   readonly says: string;
 }
 
-/** Choices that need more than their name. */
+/** Labels and help text for choices whose name is not enough. */
 const CHOICES: Partial<Record<FieldName, Readonly<Record<string, Choice>>>> = {
   election: { ble: { label: 'BLE', says: 'Ballot leader election, as in Omni-Paxos.' } },
   protocol: { 'multi-paxos': { label: PROTOCOL_TITLES['multi-paxos'], says: '' } },
@@ -91,7 +91,7 @@ export interface SliderShape {
   readonly scale: 'linear' | 'log';
 }
 
-/** The slider of a number field. A range that begins at 0 gets its smallest step as the lowest of a logarithmic scale. */
+/** Returns the slider range for a numeric field. If the range starts at 0, a logarithmic scale starts at the smallest step. */
 export function sliderShape(name: FieldName): SliderShape {
   const spec = FIELDS[name];
   if (spec.type !== 'number') return { min: 0, max: 0, step: 1, scale: 'linear' };
@@ -106,7 +106,7 @@ function stepOf(unit: string, min: number): number {
   return min === 0 ? 100 : Math.min(min, 1000);
 }
 
-/** The sync latency of each node, and whether it is its own or that of all. */
+/** Returns each node's sync latency. `own` is true if the node overrides the shared value. */
 export function nodeSyncs(
   config: Pick<Config, 'nodes' | 'syncMicros' | 'nodeSyncMicros'>,
   nodes = config.nodes,

@@ -1,4 +1,3 @@
-// Members as the form shows them, on a real world: chosen, refused, changed, and a lost disk's node replaced. Faults of a disk and why not.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
@@ -17,7 +16,7 @@ const go = (world: World, events: number): void => {
 };
 
 describe('members', () => {
-  test('what may not be asked for is refused with its reason', () => {
+  test('rejects an invalid membership change with a reason', () => {
     const frame = look(start());
     expect(refuseMembers([], frame)).toContain('Nobody is chosen');
     expect(refuseMembers([1, 2, 3], frame)).toBe('These are the members now.');
@@ -25,7 +24,7 @@ describe('members', () => {
     expect(refuseMembers([1, 2], { ...frame, leader: null })).toContain('Nobody leads');
   });
 
-  test('a node is added, learns, becomes a member; another is removed', () => {
+  test('adds a node as a learner, promotes it, and removes another', () => {
     const world = start();
     world.apply({ kind: 'add-node' }, world.now);
     let frame = look(world);
@@ -42,7 +41,7 @@ describe('members', () => {
     expect(sayMember(frame.nodes[2]!, frame)).toMatch(/^removed/);
   });
 
-  test('a member whose disk was lost takes no part, and can be replaced', () => {
+  test('reports a member that lost its disk as replaceable', () => {
     const world = start();
     const follower = look(world).nodes.find((n) => n.role !== 'leader')!.id;
     world.apply({ kind: 'crash', node: follower }, world.now);
@@ -54,13 +53,13 @@ describe('members', () => {
   });
 });
 
-describe('faults of a disk', () => {
+describe('disk faults', () => {
   const refused = (world: World, node: number) =>
     faultsOf(look(world).nodes[node - 1]!)
       .filter((f) => f.refusal !== '')
       .map((f) => f.act);
 
-  test('are offered where they can happen', () => {
+  test('are enabled only when applicable', () => {
     const world = start();
     expect(refused(world, 2)).toEqual(['battery', 'lose']);
     world.apply({ kind: 'crash', node: 2 }, world.now);
@@ -71,14 +70,14 @@ describe('faults of a disk', () => {
     expect(refused(backed, 2)).toEqual(['battery', 'lose']);
   });
 
-  test('a stored row in a few words', () => {
+  test('formats a short label for a stored row', () => {
     expect(recordLabel({ lsn: 9, text: '{"type":"vote","ballot":{"round":1,"node":5},"slot":7,"entry":{"type":"noop"}}' })).toBe(
       '9: vote in slot 7',
     );
     expect(recordLabel({ lsn: 1, text: '{"type":"identity","node":1,"incarnation":1}' })).toBe('1: identity');
   });
 
-  test('a full disk is freed', () => {
+  test('offers to free a full disk', () => {
     const world = start();
     world.apply({ kind: 'fill-disk', node: 2 }, world.now);
     expect(faultsOf(look(world).nodes[1]!)[0]).toMatchObject({ act: 'free' });

@@ -1,18 +1,18 @@
-// Members, chosen and refused, and what each node is in words. Pure.
+// Validates membership changes and describes each node's membership.
 import { nameOf, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 
 type Seen = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log'>;
 
-/** Who governs the next slot. */
+/** Returns the members that govern the next slot. */
 export const membersNow = (frame: Seen): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
 
-/** What the leader's change of members waits for, or ''. */
+/** Describes what the leader's pending membership change is waiting for, or returns ''. */
 export function changeUnderWay(frame: Seen): string {
   return frame.nodes.find((n) => n.id === frame.leader?.node)?.change ?? '';
 }
 
-/** Why these members cannot be asked for now, or ''. */
+/** Returns the reason that this member list cannot be requested, or ''. */
 export function refuseMembers(chosen: readonly NodeId[], frame: Seen): string {
   const now = membersNow(frame);
   if (chosen.length === 0) return 'Nobody is chosen; a cluster has one member at least.';
@@ -22,7 +22,7 @@ export function refuseMembers(chosen: readonly NodeId[], frame: Seen): string {
   return '';
 }
 
-/** `member, leads` · `learner: has applied 12 of 40` · `removed`. */
+/** Examples: `member, leads`, `learner: has applied 12 of 40 slots`, `removed`. */
 export function sayMember(n: NodeFrame, frame: Seen): string {
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full: takes no part' : 'its disk cannot be trusted: takes no part';
   const down = n.status === 'up' ? '' : `, ${n.status}`;
@@ -34,7 +34,7 @@ export function sayMember(n: NodeFrame, frame: Seen): string {
   return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} slots${down}`;
 }
 
-/** A member whose disk cannot be trusted may not vote as before (D8); a full one can be freed. */
+/** Returns the members whose disks cannot be trusted, which must not vote again (D8). Full disks are excluded because they can be freed. */
 export const lost = (frame: Seen): readonly NodeId[] =>
   frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && membersNow(frame).includes(n.id)).map((n) => n.id);
 

@@ -1,5 +1,5 @@
-// The event list: one sentence an event, newest first, of the whole branch. It goes along with the moment shown until the person scrolls;
-// then it keeps its place while events stream in, and offers the way back.
+// Lists the branch's events, newest first. The list follows the playhead until the user scrolls, then holds its position and offers a
+// button to return.
 import { useMemo } from 'react';
 import { History, ListX } from 'lucide-react';
 import { YOU } from '../../../base/units.ts';
@@ -41,7 +41,7 @@ export function EventList() {
   );
 }
 
-/** As numbers in a text, so that a frame with the same actors changes nothing. */
+/** Selects the actors as a string, so that a new frame with the same actors does not cause a render. */
 function useActors(): readonly number[] {
   const actors = useRunState((s) => (s.frame === null ? '' : actorsOf(s.frame).join(' ')));
   return useMemo(() => (actors === '' ? [] : actors.split(' ').map(Number)), [actors]);
@@ -52,7 +52,7 @@ const actorsOf = ({ nodes, clients }: Frame): readonly number[] => [
   ...new Set([YOU, ...clients.map((c) => c.id)]),
 ];
 
-/** How much was found, where something was asked for. */
+/** Shows the match count while a filter is active. */
 function Found({ stretch, feed }: { readonly stretch: Stretch; readonly feed: EventFeed }) {
   const filter = useChoices((c) => c.eventFilter);
   const tip = useRunState((s) => s.run?.tipEvent ?? s.frame?.event ?? 0);
@@ -70,12 +70,12 @@ function Found({ stretch, feed }: { readonly stretch: Stretch; readonly feed: Ev
   );
 }
 
-/** An event that is selected, and that the filter leaves out: told, and shown on request. */
+/** Notes that the filter hides the selected event, with a button to reveal it. */
 function LeftOut({ stretch, wanted }: { readonly stretch: Stretch; readonly wanted: Wanted }) {
   const filter = useChoices((c) => c.eventFilter);
   const selected = useSelectedEvent();
   const shown = useRunState((s) => (s.frame?.event ?? 0) - 1);
-  // What is shown has a line of its own.
+  // The event at the playhead has its own row.
   if (selected === null || selected === shown || !isLeftOut(stretch, selected)) return null;
   const showIt = (): void => {
     setFilter({ ...NO_FILTER, notableOnly: false });

@@ -1,4 +1,4 @@
-// One event in the list: when, who, what and why. Drawn again only when it becomes selected, shown, or lit; the list deals with clicks.
+// One row of the event list. Memoized; the list handles clicks by delegation.
 import { memo } from 'react';
 import { CornerDownLeft } from 'lucide-react';
 import { formatTime, isClient, nameOf } from '../../../base/units.ts';
@@ -11,9 +11,9 @@ interface EventRowProps {
   readonly later: boolean;
   readonly selected: boolean;
   readonly lit: boolean;
-  /** What it is to the selected message, or ''. */
+  /** The event's relation to the selected message, or ''. */
   readonly part: string;
-  /** Tab reaches it. */
+  /** Whether this row is the list's tab stop. */
   readonly stop: boolean;
   readonly query: string;
 }

@@ -1,4 +1,4 @@
-// What the list should show: text, notable or all, whose, about what. Topics are folded away until they are wanted.
+// Event list filters: text, notable or all, actor and topics. Topics are collapsed by default.
 import { memo, useState } from 'react';
 import { SlidersHorizontal, X } from 'lucide-react';
 import { nameOf, type Address } from '../../../base/units.ts';
@@ -45,7 +45,7 @@ export function FilterText() {
   );
 }
 
-/** Not drawn again with the list: even closed, its menu renders an item for each node and client. */
+/** Memoized because its menu renders an item for each node and client, even when closed. */
 export const FilterBar = memo(function FilterBar({ actors }: { readonly actors: readonly Address[] }) {
   const filter = useChoices((c) => c.eventFilter);
   const [open, setOpen] = useState(false);

@@ -1,4 +1,4 @@
-// The rows of the event list that are no events, and the way back for whoever has scrolled away.
+// Renders each kind of row in the event list, and the button that resumes following the playhead.
 import { ArrowUp, LocateFixed } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { useChoices } from '../../state/choices.ts';
@@ -16,9 +16,9 @@ interface RowProps {
   readonly stop: number | null;
   readonly stretch: Stretch;
   readonly feed: EventFeed;
-  /** Of the selected message. */
+  /** Events that sent and ended the selected message. */
   readonly way: Way;
-  /** Shows what is folded after this event. */
+  /** Expands the rows collapsed after this event. */
   readonly onOpen: (first: number) => void;
 }
 
@@ -51,7 +51,7 @@ export function Row({ row, stop, stretch, feed, way, onOpen }: RowProps) {
   return row.type === 'moment' ? <MomentLine /> : <End stretch={stretch} feed={feed} />;
 }
 
-/** Where the moment shown lies between two events of the list. */
+/** Marks the playhead when it lies between two listed events. */
 function MomentLine() {
   const frame = useRunState((s) => s.frame);
   const still = useRunState((s) => !s.playing);
@@ -89,7 +89,7 @@ function End({ stretch, feed }: { readonly stretch: Stretch; readonly feed: Even
   );
 }
 
-/** Back to the newest, or to the moment shown, for whoever has scrolled away. */
+/** Button that returns to the newest event, or to the playhead, after the user has scrolled away. */
 export function WayBack({ stretch, follow }: { readonly stretch: Stretch; readonly follow: Follow }) {
   const live = useRunState((s) => s.live);
   const newer = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0) - stretch.high);

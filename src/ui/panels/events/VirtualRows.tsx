@@ -1,5 +1,4 @@
-// The scrolled part of the event list: only the rows in sight exist. Rows are known by their event, so that what is read stays where it is
-// when others come before or after it.
+// Virtualized body of the event list. Rows are keyed by event, so the scroll position holds when rows are added at either end.
 import { useMemo, useRef, useState } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { hoverCommand } from '../../state/actions.ts';
@@ -59,7 +58,7 @@ export function VirtualRows({ feed, stretch, follow, wanted }: VirtualRowsProps)
       <div
         ref={box}
         className="events-scroll"
-        // Where no event takes the focus, the keys scroll what is there.
+        // Make the container focusable for keyboard scrolling if no row is.
         tabIndex={stop === null ? 0 : undefined}
         onWheel={follow.byHand}
         onTouchMove={follow.byHand}
@@ -99,12 +98,12 @@ export function VirtualRows({ feed, stretch, follow, wanted }: VirtualRowsProps)
   );
 }
 
-/** The rows at the moment shown. */
+/** Builds the rows for the current playhead position. */
 function useRows(stretch: Stretch, open: ReadonlySet<number>): EventListRows {
   const shown = useRunState((s) => (s.frame?.event ?? 0) - 1);
   const live = useRunState((s) => s.live);
   const playing = useRunState((s) => s.playing);
-  // Among what was searched for, the present moment is no hit.
+  // Search results omit the playhead row, which is not a match.
   const searching = useChoices((c) => asksForSomething(c.eventFilter));
   const still = !playing && !searching;
   const selected = useSelectedEvent();
@@ -115,7 +114,7 @@ function useRows(stretch: Stretch, open: ReadonlySet<number>): EventListRows {
   }, [stretch, shown, live, still, selected, open]);
 }
 
-/** At the top, with nothing newer to come but what the run makes now. */
+/** Whether the list is scrolled to the top of a live run, with the newest events loaded. */
 function isAtNewest(box: HTMLElement, stretch: Stretch): boolean {
   const { run, frame, live } = useRunState.getState();
   return box.scrollTop < 4 && live && stretch.high >= Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) - 1;

@@ -1,4 +1,4 @@
-// The stretch of events that the list holds, against a run that answers as the engine does.
+// Tests `EventFeed` against a fake of the engine's event search.
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
@@ -22,7 +22,7 @@ function event(number: number): DescribedEvent {
   };
 }
 
-/** A run in which every `every`-th event fits; it looks at most `budget` events back at a time. */
+/** Fakes a run in which one of every `every` events matches. Each query scans at most `budget` events. */
 function makeRun(every: number, budget = 5000) {
   const asked: number[] = [];
   const find = async (_: EventFilter, before: number, limit: number) => {
@@ -43,7 +43,7 @@ const settle = async (): Promise<void> => {
 };
 const aim = (part: Partial<Aim>): Aim => ({ key: 'a', filter: FILTER, tip: 1000, shown: 999, follows: true, ...part });
 
-/** Everything that fits in [low, high) is there, newest first, and nothing else. */
+/** Asserts that the feed holds exactly the matches in [low, high), newest first. */
 function expectWhole(feed: EventFeed, every: number): void {
   const { items, low, high } = feed.stretch;
   const wanted: number[] = [];
@@ -52,7 +52,7 @@ function expectWhole(feed: EventFeed, every: number): void {
 }
 
 describe('event feed', () => {
-  test('reaches an event that is far away, and stays where it has one', async () => {
+  test('loads a distant event, and does not reload for one already loaded', async () => {
     const { feed, asked } = makeRun(1);
     feed.aim(aim({ follows: false }));
     await settle();
@@ -66,7 +66,7 @@ describe('event feed', () => {
     expect(asked.length).toBe(before);
   });
 
-  test('begins at the tip and goes on into the past', async () => {
+  test('starts at the tip and pages backward', async () => {
     const { feed } = makeRun(1);
     feed.aim(aim({}));
     await settle();
@@ -77,7 +77,7 @@ describe('event feed', () => {
     expectWhole(feed, 1);
   });
 
-  test('grows at the tip as the run goes on, without holes', async () => {
+  test('extends at the tip without gaps as the run advances', async () => {
     const { feed } = makeRun(3);
     feed.aim(aim({}));
     await settle();
@@ -89,7 +89,7 @@ describe('event feed', () => {
     }
   });
 
-  test('a jump too far begins anew', async () => {
+  test('reloads after a long jump', async () => {
     const { feed } = makeRun(1);
     feed.aim(aim({}));
     await settle();
@@ -99,7 +99,7 @@ describe('event feed', () => {
     expectWhole(feed, 1);
   });
 
-  test('in the past it holds what came after the moment shown as well', async () => {
+  test('also loads events after the playhead when it is in the past', async () => {
     const { feed } = makeRun(1);
     feed.aim(aim({ shown: 300 }));
     await settle();
@@ -111,7 +111,7 @@ describe('event feed', () => {
     expectWhole(feed, 1);
   });
 
-  test('keeps still while the person reads', async () => {
+  test('does not update while the user has scrolled away', async () => {
     const { feed } = makeRun(1);
     feed.aim(aim({}));
     await settle();
@@ -121,7 +121,7 @@ describe('event feed', () => {
     expect(feed.stretch.items).toBe(before);
   });
 
-  test('another filter, another branch or a shorter run begins anew', async () => {
+  test('reloads when the filter or branch changes or the run gets shorter', async () => {
     const { feed, asked } = makeRun(1);
     feed.aim(aim({}));
     await settle();
@@ -133,7 +133,7 @@ describe('event feed', () => {
     expect(feed.stretch.high).toBe(500);
   });
 
-  test('says when page after page holds nothing, and goes on when asked', async () => {
+  test('counts consecutive empty pages, and resets the count on retry', async () => {
     const { feed } = makeRun(100_000, 100);
     feed.aim(aim({}));
     await settle();
@@ -145,7 +145,7 @@ describe('event feed', () => {
     expect(feed.stretch).toMatchObject({ fruitless: 1, low: 700 });
   });
 
-  test('stays bounded, wherever it grows', async () => {
+  test('stays within its size limit in both directions', async () => {
     const { feed } = makeRun(1);
     feed.aim(aim({ tip: 10_000, shown: 9_999 }));
     await settle();
@@ -161,7 +161,7 @@ describe('event feed', () => {
     expectWhole(feed, 1);
   });
 
-  test('an error is kept, and asking again clears it', async () => {
+  test('keeps an error until a retry succeeds', async () => {
     let fails = true;
     const feed = new EventFeed(async () => {
       if (fails) throw new Error('The engine was stopped before it answered.');

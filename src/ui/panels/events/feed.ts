@@ -1,6 +1,5 @@
-// The stretch of the run's events that the list holds: all that fit the filter in [low, high), newest first, loaded page by page from the
-// engine and cut at the far end when it grows too long. One request at a time; what a changed filter or branch made stale is thrown away.
-//   list → aim / earlier / later → engine 'find-events' → stretch → list
+// Paged cache for the event list. Holds all events in [low, high) that match the filter, newest first, and trims the far end when it grows
+// too large. Sends one `find-events` request at a time, and reloads when the filter or branch changes.
 import type { EventNumber } from '../../../base/units.ts';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
 import type { EventFilter, Replies } from '../../../runtime/host/protocol.ts';
@@ -9,38 +8,38 @@ export type Find = (filter: EventFilter, before: EventNumber, limit: number) => 
 
 export interface Stretch {
   readonly items: readonly DescribedEvent[];
-  /** Nothing is known at or above. */
+  /** Exclusive upper bound of the loaded range. */
   readonly high: EventNumber;
-  /** Everything that fits is known down to here. */
+  /** Inclusive lower bound. All matches down to this event are loaded. */
   readonly low: EventNumber;
   readonly loading: 'none' | 'first' | 'earlier' | 'later';
-  /** Why the last page did not come, or ''. */
+  /** Error message of the last page request, or ''. */
   readonly error: string;
-  /** Pages in a row, towards the past, in which nothing fitted. */
+  /** Number of consecutive earlier pages without a match. */
   readonly fruitless: number;
-  /** What it was loaded for: another run, branch or filter makes another stretch. */
+  /** Identifies the run, branch and filter that the range was loaded for. */
   readonly key: string;
 }
 
-/** What the list should be about. */
+/** The filter and position for which the feed should load events. */
 export interface Aim {
   readonly key: string;
   readonly filter: EventFilter;
-  /** Events that the branch has in all. */
+  /** Total number of events in the branch. */
   readonly tip: EventNumber;
-  /** The event shown. */
+  /** Event at the playhead. */
   readonly shown: EventNumber;
-  /** Whether the list goes along with the moment shown. */
+  /** Whether the list follows the playhead. */
   readonly follows: boolean;
 }
 
 export const PAGE = 80;
-/** Beyond this many events away a new stretch is begun instead of the old one made longer. */
+/** Beyond this distance in events, the feed reloads instead of extending its range. */
 export const FAR = 3000;
-/** Events above the one shown that are loaded as well, so that the past is seen with what came after it. Below a page: the one shown is in it. */
+/** Number of events after the playhead that are also loaded. Must be less than a page, so that the first page includes the playhead. */
 export const AHEAD = 60;
 export const MAX_ITEMS = 2400;
-/** Pages without a hit after which the person is asked whether to search on. */
+/** Number of empty pages after which the user is asked whether to keep searching. */
 export const MAX_FRUITLESS = 3;
 const MAX_ROUNDS = 12;
 
@@ -66,13 +65,13 @@ export class EventFeed {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Brings the stretch in line with what is shown; a newer aim takes the place of one that waits. */
+  /** Updates the loaded range for a new target. A newer target replaces a pending one. */
   aim(aim: Aim): void {
     this.#aim = aim;
     if (!this.#busy) void this.#run(() => this.#followAim());
   }
 
-  /** The stretch around an event, where it is not in the one that is there. */
+  /** Loads the range around an event, unless the event is already in range. */
   reach(event: EventNumber): void {
     const { low, high, key } = this.#stretch;
     const aim = this.#aim;
@@ -80,7 +79,7 @@ export class EventFeed {
     void this.#run(() => this.#begin(aim, topFor({ ...aim, shown: event })));
   }
 
-  /** One page further into the past. */
+  /** Loads one page of earlier events. */
   earlier(again = false): void {
     const { low, loading } = this.#stretch;
     if (this.#busy || low === 0 || loading !== 'none') return;
@@ -88,7 +87,7 @@ export class EventFeed {
     void this.#run(() => this.#loadEarlier());
   }
 
-  /** One page further towards the tip. */
+  /** Loads one page of later events. */
   later(): void {
     const aim = this.#aim;
     const { items, high, low } = this.#stretch;
@@ -153,7 +152,7 @@ export class EventFeed {
       found.push(...page.events.filter((e) => e.event >= high));
       before = page.done ? 0 : Math.min(before, lowOf(page));
     }
-    if (before > high) return this.#set({ items: found, high: top, low: before }); // too many at once: the old ones go
+    if (before > high) return this.#set({ items: found, high: top, low: before }); // Too many new events to close the gap, so drop the old ones.
     const all = [...found, ...items];
     const kept = all.slice(0, MAX_ITEMS);
     this.#set({ items: kept, high: top, low: kept.length < all.length ? kept.at(-1)!.event : low });
@@ -165,7 +164,7 @@ export class EventFeed {
   }
 }
 
-/** The end of what is wanted: the tip, or a little beyond the moment shown. */
+/** Returns the upper bound to load: the tip, or slightly past the playhead. */
 const topFor = ({ tip, shown }: Aim): EventNumber => Math.max(0, Math.min(tip, shown + 1 + AHEAD));
 
 const lowOf = (page: Replies['find-events']): EventNumber => (page.done ? 0 : page.searchedBackTo);

@@ -1,4 +1,4 @@
-// The filter of the event list: its topics in words, whether anything is asked for, and the sentence about what was found.
+// Topic labels and status text for the event filter.
 import { nameOf } from '../../../base/units.ts';
 import type { EventTopic } from '../../../core/narration/described.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
@@ -26,13 +26,13 @@ export const TOPICS: readonly (readonly [EventTopic, string])[] = [
 
 export const NO_FILTER: EventFilter = { text: '', topics: [], actor: 0, notableOnly: true };
 
-/** Whether the person asked for something in particular. */
+/** Whether the filter has a text, topic or actor condition. */
 export const asksForSomething = (f: EventFilter): boolean => f.text.trim() !== '' || f.topics.length > 0 || f.actor !== 0;
 
 export const filterKey = (f: EventFilter): string =>
   JSON.stringify([f.text.trim().toLowerCase(), [...f.topics].sort(), f.actor, f.notableOnly]);
 
-/** `37 found from event 1,024 on`, `3 found in the whole run`. */
+/** Describes the match count and the searched range, such as `3 found in the whole run`. */
 export function sayFound({ items, low, high }: Pick<Stretch, 'items' | 'low' | 'high'>, tip: number): string {
   const found = items.length === 0 ? 'None found' : `${formatCount(items.length)} found`;
   if (low <= 0 && high >= tip) return `${found} in the whole run`;
@@ -40,7 +40,7 @@ export function sayFound({ items, low, high }: Pick<Stretch, 'items' | 'low' | '
   return `${found} in events ${formatCount(low)} to ${formatCount(Math.max(low, high - 1))}`;
 }
 
-/** What the filter leaves, for the sentence of an empty list. */
+/** Describes the filter as a noun phrase, such as `notable events of n3`. */
 export function sayFilter(f: EventFilter): string {
   const parts: string[] = [];
   if (f.text.trim() !== '') parts.push(`with “${f.text.trim()}”`);

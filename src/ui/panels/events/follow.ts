@@ -1,17 +1,17 @@
-// Whether the event list goes along with the moment shown. Scrolling by hand ends it; coming back to the top of a live run, or asking for it,
-// begins it again.
+// Tracks whether the event list follows the playhead. Manual scrolling stops following; scrolling to the top of a live run or clicking the
+// button resumes it.
 import { useCallback, useMemo, useRef, useState } from 'react';
 
 export interface Follow {
   readonly follows: boolean;
   readonly set: (follows: boolean) => void;
-  /** The person has touched the wheel, the bar or a key: the next scroll is theirs. */
+  /** Records wheel, scroll bar or key input, so that the next scroll counts as manual. */
   readonly byHand: () => void;
-  /** Whether the scroll that just happened was the person's. */
+  /** Whether the user caused the latest scroll. */
   readonly wasByHand: () => boolean;
 }
 
-/** A scroll later than this after a wheel, touch or key is not the person's any more. */
+/** A scroll counts as manual if it occurs within this time after user input. */
 const HAND_MILLIS = 400;
 
 export function useFollow(): Follow {

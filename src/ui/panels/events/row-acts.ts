@@ -1,17 +1,17 @@
-// What a press or a key on a row of the event list does: select, show the moment, jump to the cause, go to the next row.
+// Click and key handlers for event list rows.
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { seek, select, showRecovery } from '../../state/actions.ts';
 import { openRules } from '../../state/choices.ts';
 
 export interface RowActs {
-  /** The list goes along with the moment shown from now on, which is to be just after the event. */
+  /** Makes the list follow the playhead, which is about to move to this event. */
   readonly follow: (event: number) => void;
-  /** Tab comes back to this row. */
+  /** Makes this row the tab stop. */
   readonly activate: (event: number) => void;
   readonly moveTo: (event: number, by: 1 | -1) => void;
 }
 
-/** Shows the moment just after the event. */
+/** Selects the event and seeks to just after it. */
 function show({ follow }: RowActs, event: number): void {
   select({ kind: 'event', event });
   follow(event);

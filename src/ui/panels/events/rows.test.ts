@@ -1,4 +1,3 @@
-// The rows of the event list, and the words about what a filter found.
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
 import { filterKey, NO_FILTER, sayFilter, sayFound } from './filter.ts';
@@ -22,7 +21,7 @@ const item = (event: number): DescribedEvent => ({
 const items = [40, 30, 20, 10].map(item);
 
 describe('rows', () => {
-  test('later events stand above the one shown', () => {
+  test('lists later events above the event at the playhead', () => {
     expect(countLater(items, 30)).toBe(1);
     expect(countLater(items, 35)).toBe(1);
     expect(countLater(items, 99)).toBe(0);
@@ -34,19 +33,19 @@ describe('rows', () => {
     expect(rows[0]).toMatchObject({ shown: false, later: true });
   });
 
-  test('an event that the filter leaves out is marked by a line', () => {
+  test('inserts a playhead row if the filter hides the current event', () => {
     expect(makeRows({ items, low: 0, high: 50 }, 25, false, true).rows.map(rowKey)).toEqual([40, 30, 'moment', 20, 10, 'end']);
     expect(makeRows({ items, low: 0, high: 50 }, 49, true, true).rows[0]).toEqual({ type: 'moment' });
   });
 
-  test('at the tip of a run that plays there is no line; outside of the stretch neither', () => {
+  test('has no playhead row while playing at the tip, or outside the loaded range', () => {
     expect(makeRows({ items, low: 0, high: 50 }, 49, true, false).rows[0]!.type).toBe('event');
     expect(makeRows({ items, low: 5, high: 50 }, 80, true, false).shownAt).toBe(0);
     expect(makeRows({ items, low: 5, high: 50 }, 80, false, true).shownAt).toBe(-1);
     expect(makeRows({ items, low: 8, high: 50 }, 2, false, true).shownAt).toBe(-1);
   });
 
-  test('acts of one kind at one moment stand as one, unless one of them is shown, selected or asked for', () => {
+  test('collapses similar simultaneous actions unless one is current, selected or expanded', () => {
     const act = (event: number): DescribedEvent => ({ ...item(event), at: 7, topics: ['input', 'network'] });
     const stretch = { items: [item(9), act(8), act(7), act(6), item(5), act(4), act(3)], low: 0, high: 10 };
     const keys = (shown: number, selected: number | null, open: readonly number[]) =>
@@ -58,7 +57,7 @@ describe('rows', () => {
     expect(keys(9, null, [8])).toEqual(all);
   });
 
-  test('what an event is to the selected message is said in words', () => {
+  test("describes an event's relation to the selected message", () => {
     const way = { sentBy: 10, endedBy: 20, lost: false };
     expect(partIn(way, item(10))).toBe('sends the selected message');
     expect(partIn(way, item(20))).toBe('the selected message arrives');
@@ -68,20 +67,20 @@ describe('rows', () => {
     expect(partIn({ sentBy: null, endedBy: null, lost: false }, item(40))).toBe('');
   });
 
-  test('hits of a search are found without regard to case', () => {
+  test('matches search text case-insensitively', () => {
     expect(splitAtHits('n2 promises 3.n1: 3.n1 > 2.n3', '3.N1')).toEqual(['n2 promises ', '3.n1', ': ', '3.n1', ' > 2.n3']);
     expect(splitAtHits('nothing', ' ')).toEqual(['nothing']);
   });
 });
 
-describe('words about a filter', () => {
-  test('how much was found, and how far was searched', () => {
+describe('filter descriptions', () => {
+  test('give the match count and the searched range', () => {
     expect(sayFound({ items, low: 0, high: 50 }, 50)).toBe('4 found in the whole run');
     expect(sayFound({ items, low: 1024, high: 5000 }, 5000)).toBe('4 found, searched back to event 1,024');
     expect(sayFound({ items: [], low: 10, high: 50 }, 90)).toBe('None found in events 10 to 49');
   });
 
-  test('what was asked for', () => {
+  test('list the filter conditions', () => {
     expect(sayFilter(NO_FILTER)).toBe('notable events');
     expect(sayFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false })).toBe(
       'events with “gap”, about disks or chosen, of n3',
@@ -90,6 +89,6 @@ describe('words about a filter', () => {
   });
 });
 
-test('nothing is asked before the engine has shown something', () => {
+test('has no feed target before the first frame', () => {
   expect(aimOf({ frame: null, run: null, live: true, engine: 'ready' }, NO_FILTER, true)).toBeNull();
 });

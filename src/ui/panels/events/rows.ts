@@ -1,24 +1,24 @@
-// The rows of the event list: the events of a stretch, a line at the moment shown where that event is not among them, and the end. Pure.
+// Builds the event list's rows: the loaded events, a playhead row if the current event is not listed, and an end row.
 import type { DescribedEvent } from '../../../core/narration/described.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { Stretch } from './feed.ts';
 
 export type EventListRow =
   | { readonly type: 'event'; readonly item: DescribedEvent; readonly later: boolean; readonly shown: boolean }
-  /** Acts of one kind at one moment, after the first of them; `first` names them. */
+  /** Placeholder for `count` collapsed actions that follow the event `first`. */
   | { readonly type: 'more'; readonly first: EventNumber; readonly count: number }
   | { readonly type: 'moment' }
   | { readonly type: 'end' };
 
 export interface EventListRows {
   readonly rows: readonly EventListRow[];
-  /** Where the moment shown stands; −1: not in this stretch. */
+  /** Row index of the playhead, or -1 if it is outside the loaded range. */
   readonly shownAt: number;
 }
 
 /**
- * `shown`: the event shown (−1 before the first). `live`: the shown moment is the tip. `still`: nothing plays. At the tip of a run that plays
- * no line is drawn: it would come and go with every event.
+ * `shown` is the event at the playhead (-1 before the first event), and `live` means that the playhead is at the tip. A live, playing run
+ * gets no playhead row, because the row would flicker.
  */
 export function makeRows(
   stretch: Pick<Stretch, 'items' | 'low' | 'high'>,
@@ -34,14 +34,14 @@ export function makeRows(
   const rows: EventListRow[] = items.map((item, i) => ({ type: 'event', item, later: i < split, shown: listed && i === split }));
   if (line) rows.splice(split, 0, { type: 'moment' });
   rows.push({ type: 'end' });
-  // While it plays the tip runs ahead of what is loaded: its place is the top all the same.
+  // During playback the tip may be ahead of the loaded range, but it still belongs at the top.
   return { rows, shownAt: inside || (live && shown >= high) ? split : -1 };
 }
 
-/** So many acts of one kind at one moment stand as one row, and how many more there are. */
+/** Minimum number of similar simultaneous actions that are collapsed. */
 const FOLDED_FROM = 3;
 
-/** `open`: those that are to be seen one by one; so are those among which is the event shown or `selected`. */
+/** Collapses similar simultaneous actions, except groups that are in `open` or contain the current or selected event. */
 export function foldRows(rows: readonly EventListRow[], selected: EventNumber | null, open: ReadonlySet<EventNumber>): EventListRow[] {
   const folded: EventListRow[] = [];
   for (let i = 0; i < rows.length;) {
@@ -62,7 +62,7 @@ function isOneAct(a: EventListRow, b: EventListRow | undefined): boolean {
   return a.item.at === b.item.at && a.item.actor === b.item.actor && a.item.topics.join() === b.item.topics.join();
 }
 
-/** How many of `items` (newest first) come after `shown`. */
+/** Counts the `items` (newest first) that come after `shown`. */
 export function countLater(items: readonly DescribedEvent[], shown: EventNumber): number {
   let low = 0;
   let high = items.length;
@@ -78,7 +78,7 @@ export function rowKey(row: EventListRow): number | string {
   return row.type === 'event' ? row.item.event : row.type === 'more' ? `more ${row.first}` : row.type;
 }
 
-/** `text` cut at what was searched for, without regard to case: every second part is a hit. */
+/** Splits `text` at case-insensitive matches of `query`. Parts at odd indexes are the matches. */
 export function splitAtHits(text: string, query: string): readonly string[] {
   const wanted = query.trim().toLowerCase();
   if (wanted === '') return [text];

@@ -1,4 +1,4 @@
-// Joins the feed to the engine and to what is shown: a few times a second at most while it plays, at once when something is stepped or sought.
+// Connects the event feed to the engine and the playhead. Updates are throttled during playback, and immediate after a step or seek.
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useChoices } from '../../state/choices.ts';
 import { engine } from '../../state/engine.ts';
@@ -8,11 +8,11 @@ import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { EventFeed, type Aim, type Stretch } from './feed.ts';
 import { filterKey } from './filter.ts';
 
-/** While playing, the list is brought up to date this often. */
+/** Refresh interval during playback. */
 const EVERY_MILLIS = 300;
-/** In very fast play each update replaces every row. Then a row stays long enough to be read. */
+/** At very high speed each refresh replaces every row, so refresh less often to keep the rows readable. */
 const VERY_FAST_EVERY_MILLIS = 1000;
-/** A text is not searched for at every letter. */
+/** Debounce delay for filter changes. */
 const SETTLE_MILLIS = 120;
 
 export function useFeed(follows: boolean): { readonly feed: EventFeed; readonly stretch: Stretch } {
@@ -65,7 +65,7 @@ export function useFeed(follows: boolean): { readonly feed: EventFeed; readonly 
   return { feed, stretch };
 }
 
-/** Null: the engine has shown nothing yet. */
+/** Returns null until the engine is ready and has sent a frame. */
 export function aimOf(
   { frame, run, live, engine: state }: Pick<RunState, 'frame' | 'run' | 'live' | 'engine'>,
   filter: EventFilter,
@@ -73,7 +73,7 @@ export function aimOf(
 ): Aim | null {
   if (frame === null || state !== 'ready') return null;
   const branch = run?.branches.find((b) => b.current)?.id ?? 0;
-  // The frame is told more often than the run; at the tip it is the newer of the two.
+  // Frames arrive more often than run updates, so at the tip the frame is more recent.
   const tip = live ? Math.max(frame.event, run?.tipEvent ?? 0) : Math.max(run?.tipEvent ?? 0, frame.event);
   return { key: `${run?.session ?? ''} ${branch} ${filterKey(filter)}`, filter, tip, shown: frame.event - 1, follows };
 }

@@ -1,5 +1,4 @@
-// How the event list scrolls: a virtual list that goes along with the moment shown, or keeps the place of whoever reads, and asks for more
-// events near its ends.
+// Scrolling for the virtual event list: follows the playhead or holds the user's position, and loads more events near either end.
 import { useEffect, type RefObject } from 'react';
 import { defaultRangeExtractor, useVirtualizer, type Virtualizer } from '@tanstack/react-virtual';
 import { useRunState } from '../../state/run-state.ts';
@@ -7,11 +6,11 @@ import { useWidth } from '../../kit/use-width.ts';
 import { MAX_FRUITLESS, type EventFeed, type Stretch } from './feed.ts';
 import { rowKey, type EventListRow } from './rows.ts';
 
-/** What a row takes until it is measured, in rem: near enough that rows which come in while the run plays never cover one another. */
+/** Row height estimates in rem, accurate enough that rows added during playback do not overlap before they are measured. */
 const PAD_REM = 0.78;
 const LINE_REM = 1.14;
 const FOOT_REM = 1.13;
-/** Width of time, actor and edges; mean width of a character. */
+/** Combined width of the time, actor and padding; average character width. */
 const BESIDE_REM = 8.2;
 const CHARACTER_REM = 0.41;
 const USUAL_REM = 31;
@@ -27,7 +26,7 @@ const LOAD_WITHIN_ROWS = 12;
 
 export type ListScroller = Virtualizer<HTMLDivElement, Element>;
 
-/** `keep`: a row that stays there even out of sight, because it has the focus; −1: none. */
+/** `pinnedIndex` is a row that stays mounted offscreen because it has focus, or -1. */
 export function useRowScroller(
   box: RefObject<HTMLDivElement | null>,
   rows: readonly EventListRow[],
@@ -41,9 +40,9 @@ export function useRowScroller(
     getScrollElement: () => box.current,
     estimateSize: (i) => heightOf(rows[i]!, width === 0 ? USUAL_REM : width / rem) * rem,
     getItemKey: (i) => rowKey(rows[i]!),
-    // Rows out of sight are for scrolling; while the run plays they would be laid out and thrown away.
+    // No overscan during playback, where offscreen rows would be laid out and discarded.
     overscan: follows && playing ? 0 : 6,
-    // Rows that come before the ones being read push nothing away, unless the list goes along with the newest.
+    // Unless the list is following, anchor to the end so that prepended rows do not shift the visible ones.
     anchorTo: follows ? 'start' : 'end',
     rangeExtractor: (range) => {
       const indexes = defaultRangeExtractor(range);
@@ -53,7 +52,7 @@ export function useRowScroller(
   });
 }
 
-/** While the list goes along with the moment shown, that moment stays in sight. `settled`: changes when rows turn out higher than thought. */
+/** Keeps the playhead row visible while following. `layoutKey` changes when measured row heights change. */
 export function useShownInSight(
   virtual: ListScroller,
   box: RefObject<HTMLDivElement | null>,
@@ -64,17 +63,17 @@ export function useShownInSight(
   useEffect(() => {
     if (!follows || shownAt < 0) return;
     if (shownAt === 0) {
-      // Not by a command of the virtual list: it would measure the element on every frame for a while.
+      // Scroll directly, because the virtualizer's method would measure the element on every frame for a while.
       if (box.current !== null && box.current.scrollTop !== 0) box.current.scrollTo({ top: 0 });
       return;
     }
     const { range } = virtual;
     if (range === null || shownAt <= range.startIndex || shownAt >= range.endIndex - 1) virtual.scrollToIndex(shownAt, { align: 'center' });
-    // Also when rows measured later have pushed it away.
+    // Also rerun when later measurements shift the scroll offset.
   }, [box, follows, shownAt, settled, virtual, virtual.scrollOffset]);
 }
 
-/** Asks for the next page where the end of what is there comes near. */
+/** Loads another page when the viewport nears either end of the loaded rows. */
 export function useMoreNearEnds(virtual: ListScroller, feed: EventFeed, stretch: Stretch, count: number, follows: boolean): void {
   const lastSeen = virtual.range?.endIndex ?? 0;
   const firstSeen = virtual.range?.startIndex ?? 0;

@@ -1,4 +1,4 @@
-// The event that the list is to bring into sight: one that was selected elsewhere, or is asked for though the filter left it out.
+// Tracks an event that the list must scroll to, because it was selected elsewhere or revealed by clearing the filter.
 import { useEffect, useState, type RefObject } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { useChoices } from '../../state/choices.ts';
@@ -27,11 +27,11 @@ export function useWanted(): Wanted {
   return { event, set };
 }
 
-/** Whether the stretch would have the event, if the filter let it in. */
+/** Whether the event is within the loaded range but hidden by the filter. */
 export const isLeftOut = ({ items, low, high, loading }: Stretch, event: EventNumber): boolean =>
   loading === 'none' && event >= low && event < high && !items.some((i) => i.event === event);
 
-/** After the filter has changed, the old stretch is there for a moment. */
+/** Whether the range was loaded for this filter. The old range remains briefly after a filter change. */
 const isFor = ({ key }: Stretch, filter: EventFilter): boolean => key.endsWith(filterKey(filter));
 
 interface ListToMove {
@@ -40,7 +40,7 @@ interface ListToMove {
   readonly feed: EventFeed;
   readonly stretch: Stretch;
   readonly follow: Follow;
-  /** Where the list itself leads: the moment shown will be there, and is followed. */
+  /** Event that the user jumped to from within the list. The list follows the playhead there, so no extra scroll is needed. */
   readonly led: RefObject<EventNumber | null>;
 }
 

@@ -1,4 +1,4 @@
-// The selected message in the list of events: where it was sent, where its way ended, and what came of that.
+// Finds the events that sent and ended the selected message, for highlighting in the event list.
 import { useMemo } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { useChoices } from '../../state/choices.ts';
@@ -18,7 +18,7 @@ export function useWay(): Way {
   return useMemo(() => ({ sentBy, endedBy: ended?.event ?? null, lost: ended?.lost === true }), [sentBy, ended]);
 }
 
-/** What the event is to the selected message, in a few words; '' where it has no part in its way. */
+/** Describes an event's relation to the selected message, or returns '' if there is none. */
 export function partIn({ sentBy, endedBy, lost }: Way, { event, cause }: Pick<DescribedEvent, 'event' | 'cause'>): string {
   if (event === sentBy) return 'sends the selected message';
   if (endedBy === null) return '';

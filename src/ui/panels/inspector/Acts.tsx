@@ -1,5 +1,4 @@
-// A row of acts on what is selected: each says what it does in its tooltip, beside its key; what makes no sense now is left out by whoever
-// lists them, or greyed.
+// Row of action buttons for the selected item. Each tooltip shows the action's effect and shortcut.
 import { Button } from '../../kit/Button.tsx';
 import type { Act } from '../stage/acts.ts';
 

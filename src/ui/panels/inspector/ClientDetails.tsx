@@ -1,4 +1,4 @@
-// A client: each of its sessions, what it waits for, and what its last answer was.
+// Inspector view of a client: each session's pending request and last response.
 import { plural } from '../../../base/words.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 import { clientSentence } from '../../../core/view/stage-text.ts';

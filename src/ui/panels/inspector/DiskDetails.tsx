@@ -1,4 +1,4 @@
-// A node's disk: how much is synced, the sync under way, what waits for it, and how long a sync takes.
+// Inspector view of a node's disk: synced rows, the sync in progress, messages waiting for it, and sync latency.
 import { formatSpan, plural } from '../../../base/words.ts';
 import { nameOf } from '../../../base/units.ts';
 import { setNodeSync } from '../../state/actions.ts';

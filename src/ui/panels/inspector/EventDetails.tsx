@@ -1,4 +1,4 @@
-// An event: its sentence, its rules, and the way to it and to its cause.
+// Inspector view of an event: its description and rules, with links to the event and its cause.
 import { useEffect, useState } from 'react';
 import { formatTime, nameOf } from '../../../base/units.ts';
 import { seek, select, sentenceOf, showRecovery } from '../../state/actions.ts';

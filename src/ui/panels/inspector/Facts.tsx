@@ -1,11 +1,11 @@
-// Names and values, aligned; a value may be a ballot or a node in its colour.
+// Inspector building blocks: an aligned name/value list, colored ballot and node labels, and a summary line.
 import type { ReactNode } from 'react';
 import type { BallotFrame } from '../../../core/view/frame.ts';
 import { InTerms } from '../../kit/InTerms.tsx';
 
 export type Fact = readonly [name: ReactNode, value: ReactNode];
 
-/** `short`: names of a few characters. */
+/** `short` narrows the name column for names of a few characters. */
 export function Facts({ facts, short = false }: { readonly facts: readonly Fact[]; readonly short?: boolean }) {
   return (
     <dl className="inspector-facts" data-short={short || undefined}>
@@ -19,7 +19,7 @@ export function Facts({ facts, short = false }: { readonly facts: readonly Fact[
   );
 }
 
-/** A ballot in its owner's colour. */
+/** Shows a ballot in its owner's color. */
 export function Ballot({ of: ballot, none = 'none' }: { readonly of: BallotFrame | null; readonly none?: string }) {
   if (ballot === null) return <span className="inspector-none">{none}</span>;
   return (
@@ -37,7 +37,7 @@ export function NodeName({ id }: { readonly id: number }) {
   );
 }
 
-/** One sentence that matters most now. */
+/** The most important sentence of an inspector view. */
 export function Lead({ tone = 'plain', children }: { readonly tone?: 'plain' | 'warn' | 'bad'; readonly children: ReactNode }) {
   return (
     <p className="inspector-lead" data-tone={tone}>

@@ -1,4 +1,4 @@
-// A message under way: what it says, field by field, where it is, and what can be done with it. It is remembered after it has ended its way.
+// Inspector view of a message: its fields, progress and actions. The message stays visible after it is delivered or lost.
 import { formatSpan } from '../../../base/words.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { formatTime, isClient, nameOf, type EventNumber } from '../../../base/units.ts';
@@ -19,7 +19,7 @@ import { Facts, Lead, NodeName } from './Facts.tsx';
 
 interface FlightDetailsProps {
   readonly id: number;
-  /** The event that sent it: by that it is found when it is not under way. */
+  /** Event that sent the message, used to look it up when it is not in flight. */
   readonly sentBy: EventNumber | null;
   readonly frame: Frame;
 }
@@ -78,7 +78,7 @@ const wayFacts = (f: FlightFrame, past: PastFlight | null): readonly (readonly [
         ['Took', formatSpan(past.ended.at - f.sentAt)],
       ];
 
-/** The ways to where it was sent and to where it ended. */
+/** Buttons that seek to the message's send and to its delivery or loss. */
 function Moments({ sentBy, endedBy }: { readonly sentBy: EventNumber | null; readonly endedBy: EventNumber | null }) {
   if (sentBy === null) return null;
   return (
@@ -113,7 +113,7 @@ function Gone({ flight, at, ended }: GoneProps) {
   );
 }
 
-/** How far it has come; the bar's width is painted. */
+/** Progress bar of an in-flight message, updated on each paint without a React render. */
 function OnTheWay({ flight }: { readonly flight: FlightFrame }) {
   const bar = useRef<HTMLSpanElement>(null);
   const left = useRef<HTMLSpanElement>(null);

@@ -1,4 +1,4 @@
-// The inspector where no panel stands for it: over a corner of the page, so that nothing else moves, on the side where the selected thing is not.
+// Overlay inspector for layouts without an inspector panel. Appears in the corner opposite the selected item, without shifting the layout.
 import { select } from '../../state/actions.ts';
 import { useChoices, type Selection } from '../../state/choices.ts';
 import { PanelClose } from '../../kit/Panel.tsx';
@@ -15,7 +15,7 @@ export function FloatingInspector() {
   );
 }
 
-/** Whether it stands in the right half of the window. */
+/** Whether the selected item is in the right half of the window. */
 function isRight(selection: Selection | null): boolean {
   const box = document.querySelector(`.stage-picture ${placeOf(selection)}`)?.getBoundingClientRect();
   return box !== undefined && box.left + box.width / 2 > window.innerWidth / 2;

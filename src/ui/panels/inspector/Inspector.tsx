@@ -1,5 +1,4 @@
-// The inspector: everything about the one thing that is selected, and what can be done with it. Where the thing is gone from the moment shown
-// (a message that has arrived), it says so, and how to get back to it.
+// Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
 import { nameOf } from '../../../base/units.ts';
 import { termsOf } from '../../../core/sim/terms.ts';

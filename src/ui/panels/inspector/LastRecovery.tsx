@@ -1,4 +1,4 @@
-// In a node's details: that it came back from its disk before the moment shown, and the way to how.
+// Links from a node's details to its latest recovery before the playhead.
 import { formatTime } from '../../../base/units.ts';
 import { showRecovery } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -8,7 +8,7 @@ import { Section } from '../../kit/Panel.tsx';
 
 const NONE: readonly TimelineMark[] = [];
 
-/** The last time before `event` at which the node came back, or undefined. */
+/** Returns the marker of the node's last restart or power failure before `event`. */
 export const lastReturn = (marks: readonly TimelineMark[], node: number, event: number): TimelineMark | undefined =>
   marks.findLast((m) => m.event < event && (m.kind === 'power-failure' || (m.kind === 'restart' && m.actor === node)));
 

@@ -1,4 +1,4 @@
-// A node: what it is and waits for, what can be done to it, what it knows, its disk, and its stored log.
+// Inspector view of a node: status, actions, protocol state, disk and stored log.
 import { termsOf } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';

@@ -1,5 +1,5 @@
-// How a node came back from its disk, step by step: the torn tail cut off, the checkpoint, each record, each slot run again, and what is known
-// by then. Walked by keys or buttons; the sentences are the engine's.
+// Steps through a node's recovery from disk: truncating the torn tail, loading the checkpoint, reading records and reapplying slots. The
+// engine supplies the descriptions.
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
@@ -64,7 +64,7 @@ function Stepper({ step, total, go }: StepperProps) {
   );
 }
 
-/** What is back by then; a figure each, in the same place at every step. */
+/** Shows the state recovered up to the current step, in a fixed layout. */
 function SoFar({ then }: { readonly then: Recovered | null }) {
   const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `slot ${formatCount(n)}`);
   return (
@@ -97,7 +97,7 @@ interface StepsProps extends StepperProps {
 
 function Steps({ steps, from, step, total, go }: StepsProps) {
   const box = useRef<HTMLDivElement>(null);
-  // Whoever opened it goes on with the arrow keys.
+  // Take focus so that the arrow keys work immediately.
   useEffect(() => {
     box.current?.focus({ preventScroll: true });
   }, []);

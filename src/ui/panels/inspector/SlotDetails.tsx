@@ -1,4 +1,5 @@
-// A slot of the log: who voted for what, what is chosen, why this value, and what each node holds there. The sentences are the engine's.
+// Inspector view of a log slot: its votes, the chosen value and the reason for it, and each node's entry. The engine supplies the
+// descriptions.
 import { useEffect, useState } from 'react';
 import { select, sentenceOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine.ts';

@@ -1,5 +1,5 @@
-// A node's log as it is stored, row by row, a page at a time: the newest page unless one is chosen. Asks the engine, which reads what is really
-// stored; a page is asked for again when rows were added, not more often than the answers come.
+// Paged table of a node's stored log rows, read from storage by the engine. Shows the newest page by default, and refetches when rows are
+// written or synced.
 import { useEffect, useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { sentenceOf } from '../../state/actions.ts';
@@ -14,7 +14,7 @@ type Rows = Replies['stored-rows'];
 
 const PAGE = 12;
 
-/** What is asked for: a page by its first row, or the end. */
+/** Index of a page's first row, or 'end' for the newest page. */
 type Asked = number | 'end';
 
 interface Shown {

@@ -1,4 +1,4 @@
-// What a node has beside role, ballot and log, in words: membership, checkpoint, leases, clock, processor, network card. Only what is there is told.
+// Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
 import { formatSpan, plural } from '../../../base/words.ts';
 import { formatTime, nameOf } from '../../../base/units.ts';
 import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
@@ -17,7 +17,7 @@ export function extraFacts(n: NodeFrame, frame: Frame): Words[] {
   ];
 }
 
-// M1, M5, A4: told where members have ever changed.
+// M1, M5, A4: shown only if the membership has ever changed.
 function membershipFacts({ membership, unaware }: NodeFrame, { log, nodes }: Frame): Words[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
   if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];

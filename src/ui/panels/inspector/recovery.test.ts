@@ -3,8 +3,8 @@ import type { TimelineMark } from '../../../core/narration/described.ts';
 import { lastReturn } from './LastRecovery.tsx';
 import { stepAfter } from './use-recovery.ts';
 
-describe('a recovery, walked by keys', () => {
-  it('goes by one, by ten, to the ends, and not beyond', () => {
+describe('recovery keyboard navigation', () => {
+  it('moves by one, by ten or to either end, and stays in range', () => {
     expect(stepAfter('ArrowDown', 3, 5)).toBe(4);
     expect(stepAfter('ArrowDown', 4, 5)).toBe(4);
     expect(stepAfter('ArrowLeft', 0, 5)).toBe(0);
@@ -14,7 +14,7 @@ describe('a recovery, walked by keys', () => {
   });
 });
 
-describe('the last time a node came back', () => {
+describe('findLastRecovery', () => {
   const mark = (event: number, kind: TimelineMark['kind'], actor: number): TimelineMark => ({
     event,
     kind,
@@ -23,7 +23,7 @@ describe('the last time a node came back', () => {
     text: '',
   });
   const marks = [mark(5, 'restart', 2), mark(9, 'restart', 3), mark(20, 'power-failure', 0), mark(30, 'restart', 2)];
-  it('is its own restart, or the power’s failure, before the moment shown', () => {
+  it("returns the node's last restart or power failure before the given event", () => {
     expect(lastReturn(marks, 2, 31)?.event).toBe(30);
     expect(lastReturn(marks, 2, 30)?.event).toBe(20);
     expect(lastReturn(marks, 2, 20)?.event).toBe(5);

@@ -1,4 +1,3 @@
-// A checkpoint's row in words, from a record of a real disk; every other row as it is stored.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
@@ -11,8 +10,8 @@ const disk = world.nodes[0]!.disk;
 const texts = (): string[] => Array.from({ length: disk.rows.length }, (_, i) => JSON.stringify(disk.rows.get(i)!.record));
 while (world.nodes[0]!.node.log.floor < 10) world.step();
 
-describe('a stored row', () => {
-  it('is told in words where it is a checkpoint', () => {
+describe('formatStoredRow', () => {
+  it('summarizes a checkpoint row', () => {
     const text = texts().find((t) => t.includes('"type":"checkpoint"'))!;
     expect(storedWords(text)).toMatch(
       /^Checkpoint at slot \d+: \d+ keys?, \d+ sessions?, members n1, n2, n3, n4 and n5, \d+ bytes; promised 1\.n\d\.$/,
@@ -20,14 +19,14 @@ describe('a stored row', () => {
     expect(storedWords(`${text} torn`)).toMatch(/It is torn\.$/);
   });
 
-  it('is shown as it is otherwise, and where it cannot be read', () => {
+  it('returns other rows and unparsable rows unchanged', () => {
     for (const text of texts().filter((t) => !t.includes('"type":"checkpoint"'))) expect(storedWords(text)).toBe(text);
     expect(storedWords('{"type":"checkpoint"')).toBe('{"type":"checkpoint"');
   });
 });
 
-describe('a node', () => {
-  it('tells its checkpoint, and nothing of what is not there', () => {
+describe('optional node properties', () => {
+  it('include the checkpoint and omit unused features', () => {
     const frame = projectFrame(world, { firstSlot: 1, slots: 12 }, null, 'A sentence.');
     const facts = extraFacts(frame.nodes[0]!, frame);
     expect(facts.map(([name]) => name)).toEqual(expect.arrayContaining(['Checkpoint', 'Log cut up to']));

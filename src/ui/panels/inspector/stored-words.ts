@@ -1,7 +1,6 @@
-// Rows of a stored log that are too long to be read as they are stored: a checkpoint's, in words. Every other row is shown as it is stored.
 import { listNodes, plural } from '../../../base/words.ts';
 
-/** The fields that are read here; what a row holds beside them is of no account. */
+/** The fields of a checkpoint row that the summary reads. */
 interface StoredCheckpoint {
   readonly type: 'checkpoint';
   readonly ballot: { readonly round: number; readonly node: number };
@@ -15,7 +14,7 @@ interface StoredCheckpoint {
 
 const CHECKPOINT = /"type":"checkpoint"/;
 
-/** A row's text, in words where it is a checkpoint's; a flaw behind it is kept. */
+/** Summarizes a checkpoint row, which is too long to read raw, keeping any torn or damaged note. Other rows are returned unchanged. */
 export function storedWords(text: string): string {
   if (!CHECKPOINT.test(text)) return text;
   const flaw = / (torn|damaged)$/.exec(text)?.[1];
@@ -28,7 +27,7 @@ function parse(text: string): StoredCheckpoint | null {
     const row = JSON.parse(text) as StoredCheckpoint;
     return row.type === 'checkpoint' ? row : null;
   } catch {
-    return null; // damaged where it lies: shown as it is
+    return null; // The row is corrupt, so it is shown raw.
   }
 }
 

@@ -1,4 +1,5 @@
-// The story of a recovery, a page of steps at a time, asked of the engine; asked again in another branch, where the event may be another.
+// Fetches the steps of a recovery from the engine, one page at a time. Refetches when the branch changes, because event numbers are per
+// branch.
 import { useEffect, useState } from 'react';
 import { sentenceOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine.ts';
@@ -12,7 +13,7 @@ export interface Story {
   readonly refusal: string;
 }
 
-/** `step`: the page that holds it. What was told stays until the next page is there. */
+/** Loads the page that contains `step`. The previous page is kept until the new one arrives. */
 export function useRecovery(node: number, event: number, step: number): Story {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
   const from = Math.floor(step / PAGE) * PAGE;
@@ -30,7 +31,7 @@ export function useRecovery(node: number, event: number, step: number): Story {
   return story;
 }
 
-/** Where a key leads from a step, or null: the key means nothing here. */
+/** Returns the step that a navigation key moves to, or null for other keys. */
 export function stepAfter(key: string, step: number, total: number): number | null {
   const moves: Readonly<Record<string, number>> = {
     ArrowDown: step + 1,

@@ -1,4 +1,4 @@
-// One cell of the log grid. It is drawn again only when something that it shows has changed; clicks and keys are dealt with by the grid.
+// A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
 import { memo } from 'react';
 import type { Slot } from '../../../base/units.ts';
 import type { Terms } from '../../../core/sim/terms.ts';
@@ -9,19 +9,19 @@ interface CellProps {
   readonly cell: CellFrame;
   readonly slot: Slot;
   readonly row: number;
-  /** Whose row; null: in fact. */
+  /** Node ID of the row, or null for the ground-truth ("In fact") row. */
   readonly node: number | null;
-  /** It names its ballot: others of that colour are of another one. */
+  /** Show the ballot as text, because another ballot in this slot has the same color. */
   readonly alike: boolean;
-  /** It belongs to the command that is pointed at. */
+  /** Whether the cell holds the hovered command. */
   readonly lit: boolean;
   readonly selected: boolean;
-  /** Tab reaches it. */
+  /** Whether the cell is the grid's tab stop. */
   readonly stop: boolean;
   readonly terms: Terms;
 }
 
-/** Longer texts are set a little smaller. */
+/** Text longer than this uses a smaller font. */
 const LONG = 4;
 
 export const Cell = memo(function Cell({ cell, slot, row, node, alike, lit, selected, stop, terms: t }: CellProps) {
@@ -63,7 +63,7 @@ function same(a: CellProps, b: CellProps): boolean {
   );
 }
 
-/** By value: every frame comes with new objects. */
+/** Compares cells by value, since every frame has new objects. */
 export function sameCell(a: CellFrame, b: CellFrame): boolean {
   return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
 }

@@ -1,4 +1,4 @@
-// The line beneath the grid: what the signs mean, or, while a cell is pointed at, what that cell says. Of one height, so that nothing moves.
+// Shows the legend, or a description of the hovered cell. Its height is fixed to avoid layout shift.
 import { termsOf } from '../../../core/sim/terms.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { InTerms } from '../../kit/InTerms.tsx';

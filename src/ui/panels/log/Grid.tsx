@@ -1,5 +1,5 @@
-// Slots by nodes: the grid itself. One element listens for all cells; each cell is drawn again only when it changed. Arrow keys move one
-// tab stop about, and move the stretch of slots when they reach its edge.
+// Grid of slots by nodes, with delegated event handlers and memoized cells. Arrow keys move a roving tab stop and scroll the visible slots
+// at the edges.
 import { useRef, type KeyboardEvent } from 'react';
 import { termsOf } from '../../../core/sim/terms.ts';
 import { hoverCommand, select } from '../../state/actions.ts';
@@ -16,11 +16,11 @@ import { showFrom } from './use-view.ts';
 interface GridProps {
   readonly frame: Frame;
   readonly size: GridSize;
-  /** The cell that is pointed at or focused, for the line beneath. */
+  /** Reports the hovered or focused cell, which the footer describes. */
   readonly onPlace: (place: GridPlace | null) => void;
 }
 
-/** Above this many nodes rows stand closer. */
+/** Rows are spaced more tightly above this node count. */
 const MANY_NODES = 6;
 
 export function Grid({ frame, size, onPlace }: GridProps) {
@@ -133,7 +133,7 @@ function placeOf(target: Element): GridPlace | null {
   return cell === null ? null : { row: Number(cell.dataset['row']), slot: Number(cell.dataset['slot']) };
 }
 
-/** The cell at a place of the grid; undefined for slot numbers and for what is not shown. */
+/** The cell at a grid position. Undefined for the header row and for slots outside the frame. */
 export function cellAt({ log }: Frame, { row, slot }: GridPlace): CellFrame | undefined {
   return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
 }

@@ -1,4 +1,3 @@
-// What stands around and behind the cells of the log grid: slot numbers, row labels, the window and the end of what is committed.
 import type { CSSProperties } from 'react';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { governFrom, roleWord } from '../../../core/view/log-words.ts';
@@ -7,7 +6,7 @@ interface NumbersProps {
   readonly frame: Frame;
   readonly slots: readonly number[];
   readonly selected: number | null;
-  /** The number that Tab reaches, or null. */
+  /** Slot whose header is the tab stop, or null. */
   readonly stop: number | null;
 }
 
@@ -47,7 +46,7 @@ export function RowLabel({ node, short }: { readonly node: NodeFrame; readonly s
 
 const at = (column: number, span: number): CSSProperties => ({ gridColumn: `${column} / span ${span}` });
 
-/** Behind the cells: the window, the end of what is committed, where other members begin to govern, the selected slot. */
+/** Background of the log grid: marks the window, the commit index, membership changes and the selected slot. */
 export function Bands({
   frame,
   first,
@@ -77,7 +76,7 @@ export function Bands({
   );
 }
 
-/** For the line under the slot numbers: committed, in the window, or beyond. */
+/** Classifies a slot for the line under its number. Undefined if the slot is beyond the window. */
 function reachOf({ log }: Frame, slot: number): string | undefined {
   if (slot <= log.commitIndex) return 'committed';
   return slot <= log.windowEnd ? 'window' : undefined;

@@ -1,5 +1,5 @@
-// The log panel: which slots are empty, voted for, chosen and applied, in fact and as each node knows it. It follows the tip of the log until
-// the person moves it; then it stays where it was put.
+// Log panel: shows which slots are empty, voted for, chosen and applied, both globally and as each node knows them. Follows the end of the
+// log until the user scrolls it.
 import { useRef, useState, type ReactNode } from 'react';
 import { ArrowRightToLine, ChevronLeft, ChevronRight, Rows3 } from 'lucide-react';
 import { select } from '../../state/actions.ts';
@@ -61,7 +61,7 @@ export function LogGrid({ heading }: { readonly heading?: ReactNode }) {
   );
 }
 
-/** What a cell must have room for: a short entry, or the longest slot number. */
+/** Sample text for measuring the cell width: fits a short entry and the longest slot number. */
 function widest(frame: Frame | null): string {
   const digits = String((frame?.log.last ?? 0) + 100).length;
   return 'x=88'.padEnd(digits + 1, '8');

@@ -1,5 +1,5 @@
-// The panel that holds the log or the space–time diagram in its place: one at a time, chosen in its head and remembered. Where a lesson points at
-// the log, the log is what is there.
+// Shows either the log or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
+// overrides it.
 import { lazy, useEffect, useRef, useState } from 'react';
 import { showBeside, useChoices, type Choices } from '../../state/choices.ts';
 import { PanelBoundary } from '../../kit/Boundaries.tsx';
@@ -23,12 +23,12 @@ export function LogPanel() {
 
 interface WhichProps {
   readonly value: Choices['beside'];
-  /** It has just been chosen here. */
+  /** Whether the user has just switched views with this control. */
   readonly chosen: boolean;
   readonly onChosen: (chosen: boolean) => void;
 }
 
-/** It stands in the head of what it chooses, and so is made anew with each choice: whoever chose by keys keeps the focus. */
+/** Switching views remounts this control along with the panel header, so it restores its own focus. */
 function Which({ value, chosen, onChosen }: WhichProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -1,5 +1,4 @@
-// Where the shown slots lie in the whole log: a thin track with a thumb that can be dragged. The grid's keys and buttons do the same, so it
-// is no stop for the keyboard.
+// Scrollbar for the visible slots. Not focusable, because the grid's keys and buttons do the same job.
 import { useRef, type PointerEvent } from 'react';
 import type { LogFrame } from '../../../core/view/frame.ts';
 import { lastFirst } from './columns.ts';

@@ -1,4 +1,3 @@
-// Which slots the grid shows, and where keys take its focus.
 import { describe, expect, test } from 'vitest';
 import {
   columnsThatFit,
@@ -17,22 +16,22 @@ import {
 } from './columns.ts';
 
 describe('columns', () => {
-  test('as many as fit beside the labels, within bounds', () => {
+  test('fits as many columns as possible next to the labels, within bounds', () => {
     expect(columnsThatFit(480, 74, 37)).toBe(10);
     expect(columnsThatFit(120, 74, 37)).toBe(MIN_COLUMNS);
     expect(columnsThatFit(9000, 74, 37)).toBe(MAX_COLUMNS);
     expect(columnsThatFit(0, 0, 37)).toBe(0);
   });
 
-  test('a part of a longer frame: the later slots while following, the earlier otherwise', () => {
+  test('trims a longer frame to its last slots while following, otherwise to its first', () => {
     expect(partShown(20, 16, 10, true)).toEqual({ offset: 6, count: 10 });
     expect(partShown(20, 16, 10, false)).toEqual({ offset: 0, count: 10 });
     expect(partShown(20, 8, 10, true)).toEqual({ offset: 0, count: 8 });
   });
 });
 
-describe('moving the stretch', () => {
-  test('back and on by slots; at the far end it follows again', () => {
+describe('scrolling the visible slots', () => {
+  test('moves by slots, and resumes following at the end of the log', () => {
     expect(lastFirst(52, 10)).toBe(46);
     expect(moveFirst(46, -8, 52, 10)).toBe(38);
     expect(moveFirst(3, -8, 52, 10)).toBe(1);
@@ -40,20 +39,20 @@ describe('moving the stretch', () => {
     expect(moveFirst(38, 8, 52, 10)).toBeNull();
   });
 
-  test('to a slot out of sight, a little way in', () => {
+  test('reveals a hidden slot with a margin before it', () => {
     expect(firstToShow(45, 40, 10)).toBe(40);
     expect(firstToShow(12, 40, 10)).toBe(9);
     expect(firstToShow(1, 40, 10)).toBe(1);
   });
 
-  test('gaps are gone through in order, around', () => {
+  test('cycles through gaps in order', () => {
     expect(nextGap([13, 15], null)).toBe(13);
     expect(nextGap([13, 15], 13)).toBe(15);
     expect(nextGap([13, 15], 15)).toBe(13);
   });
 });
 
-test('gaps are the leader’s, and those that any node shows', () => {
+test('lists the gaps of the leader and of every other node', () => {
   const cell = (state: 'gap' | 'voted') => ({ state, ballot: null, text: '', noop: false, command: '' });
   const log = {
     gaps: [9],
@@ -79,7 +78,7 @@ describe('focus', () => {
     expect(move('ArrowDown', 6)).toEqual({ row: 6, slot: 10 });
   });
 
-  test('ends and pages', () => {
+  test('Home, End and the page keys move by the visible range', () => {
     expect(move('Home')).toEqual({ row: 2, slot: 8 });
     expect(move('End')).toEqual({ row: 2, slot: 17 });
     expect(move('PageDown')).toEqual({ row: 2, slot: 20 });
@@ -88,7 +87,7 @@ describe('focus', () => {
     expect(move('Tab')).toBeNull();
   });
 
-  test('goes no further than the log, and with Ctrl to its ends', () => {
+  test('stops at the end of the log, and jumps to either end with Ctrl', () => {
     const log = { rows: 7, first: 24, columns: 10, last: 30 };
     expect(moveFocus({ row: 2, slot: 33 }, 'ArrowRight', log)).toEqual({ row: 2, slot: 33 });
     expect(moveFocus({ row: 2, slot: 28 }, 'PageDown', log)).toEqual({ row: 2, slot: 33 });
@@ -97,7 +96,7 @@ describe('focus', () => {
     expect(moveFocus({ row: 2, slot: 28 }, 'ArrowRight', log, true)).toBeNull();
   });
 
-  test('comes to the nearest cell that is shown', () => {
+  test('clamps to the nearest visible cell', () => {
     expect(nearest({ row: 9, slot: 2 }, 7, 8, 10)).toEqual({ row: 6, slot: 8 });
     expect(nearest({ row: 1, slot: 99 }, 7, 8, 10)).toEqual({ row: 1, slot: 17 });
   });

@@ -1,11 +1,11 @@
-// Which slots the log grid shows, and where its focus goes: arithmetic only. Widths are in px, slots count from 1; nothing here draws.
+// Pure layout and focus arithmetic for the log grid. Widths are in px; slots are 1-based.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogFrame } from '../../../core/view/frame.ts';
 
-/** More would be read by nobody, and each is sent with every frame. */
+/** Caps the visible slots, since each is sent with every frame and more would be unreadable. */
 export const MAX_COLUMNS = 48;
 export const MIN_COLUMNS = 4;
-/** Empty slots that may stand beyond the last one that anyone has heard of. */
+/** Number of empty slots shown after the last known slot. */
 const SLOTS_BEYOND = 3;
 
 /** How many columns of at least `column` px fit beside the labels. */
@@ -14,23 +14,23 @@ export function columnsThatFit(width: number, label: number, column: number): nu
   return Math.min(MAX_COLUMNS, Math.max(MIN_COLUMNS, Math.floor((width - label) / column)));
 }
 
-/** The furthest first slot: a few empty ones stay in sight beyond the last. */
+/** Highest slot that the first column can scroll to, leaving a few empty slots visible after `last`. */
 export const lastFirst = (last: Slot, columns: number): Slot => Math.max(1, last + SLOTS_BEYOND - columns + 1);
 
-/** Where the grid goes when it is moved by `by` slots: a first slot, or null, at the far end, where it follows the tip again. */
+/** Returns the first visible slot after scrolling by `by` slots, or null at the end, where the grid follows the log again. */
 export function moveFirst(first: Slot, by: number, last: Slot, columns: number): Slot | null {
   const end = lastFirst(last, columns);
   const next = Math.max(1, first + by);
   return by > 0 && next >= end ? null : Math.min(next, Math.max(first, end));
 }
 
-/** The first slot with which `slot` stands in sight, a little way in; the present one where it does already. */
+/** Returns a first visible slot that reveals `slot` with a margin, or `first` if `slot` is already visible. */
 export function firstToShow(slot: Slot, first: Slot, columns: number): Slot {
   if (slot >= first && slot < first + columns) return first;
   return Math.max(1, slot - Math.floor(columns / 3));
 }
 
-/** A part of what a frame carries, where the grid has room for less: the later slots while following, the earlier ones otherwise. */
+/** Trims a frame's slots to the available columns: keeps the last slots while following, otherwise the first. */
 export function partShown(
   first: Slot,
   count: number,
@@ -42,13 +42,13 @@ export function partShown(
   return { offset: first === 1 && !follows ? 0 : wanted, count: shown };
 }
 
-/** Where the focus is: a row (0: slot numbers, 1: in fact, 2…: nodes) and a slot. */
+/** A cell position. Row 0 is the slot numbers, row 1 is the ground truth, and rows from 2 are nodes. */
 export interface GridPlace {
   readonly row: number;
   readonly slot: Slot;
 }
 
-/** What is shown of the log, and how far it goes. */
+/** The visible part of the log grid, plus the last slot of the log. */
 export interface GridStretch {
   readonly rows: number;
   readonly first: Slot;
@@ -57,8 +57,8 @@ export interface GridStretch {
 }
 
 /**
- * Where a key takes the focus; null: the key is none of the grid's. The slot may lie outside what is shown: then the grid moves. With Ctrl, Home and End go
- * to the first and the last cell of all.
+ * Returns the cell that a key moves focus to, or null for an unhandled key. The cell may be outside the viewport, in which case the grid
+ * scrolls. Ctrl+Home and Ctrl+End go to the first and last cell of the log.
  */
 export function moveFocus(place: GridPlace, key: string, { rows, first, columns, last }: GridStretch, ctrl = false): GridPlace | null {
   if (ctrl) return key === 'Home' ? { row: 0, slot: 1 } : key === 'End' ? { row: rows - 1, slot: Math.max(1, last) } : null;
@@ -89,24 +89,23 @@ function moved({ row, slot }: GridPlace, key: string, rows: number, first: Slot,
   }
 }
 
-/** The place nearest to `place` that is shown. */
 export function nearest({ row, slot }: GridPlace, rows: number, first: Slot, columns: number): GridPlace {
   return { row: Math.min(row, rows - 1), slot: Math.min(Math.max(slot, first), first + columns - 1) };
 }
 
-/** Slots that the leader lacks below a chosen one, and those where some node has a gap; rising. */
+/** Slots that the leader lacks below a chosen slot, plus slots where any node has a gap, in ascending order. */
 export const gapSlots = ({ gaps, lacking }: Pick<LogFrame, 'gaps' | 'lacking'>): readonly Slot[] =>
   [...new Set([...gaps, ...lacking])].sort((a, b) => a - b);
 
-/** Whose gap a slot is: the first node's that shows it; null where none in sight does. */
+/** The first node that shows a gap at the slot, or null if no visible cell does. */
 export function gapOwner({ rows, first }: Pick<LogFrame, 'rows' | 'first'>, slot: Slot): NodeId | null {
   return rows.find((r) => r.cells[slot - first]?.state === 'gap')?.node ?? null;
 }
 
-/** The gap after the one selected, around; `gaps` rising and not empty. */
+/** The gap after the selected slot, wrapping around. `gaps` must be ascending and non-empty. */
 export function nextGap(gaps: readonly Slot[], selected: Slot | null): Slot {
   return gaps.find((g) => selected !== null && g > selected) ?? gaps[0]!;
 }
 
-/** The node of a row; null: "in fact" and the slot numbers are nobody's. */
+/** The node of a grid row. Null for the slot number and ground-truth rows. */
 export const nodeOfRow = (row: number, nodes: readonly NodeId[]): NodeId | null => nodes[row - 2] ?? null;

@@ -1,12 +1,13 @@
-// The one tab stop of the log grid, by slot and row, so that it stays with its slot while the stretch of slots moves on. Whoever has left the grid is not
-// brought back.
 import { useEffect, useRef, useState } from 'react';
 import { useChoices } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { nearest, type GridPlace } from './columns.ts';
 import { showFrom } from './use-view.ts';
 
-/** One tab stop, by slot and row. Where its slot leaves the stretch, the focus goes to the nearest cell that is there. */
+/**
+ * Roving tab stop of the log grid, keyed by slot and row so that it stays with its slot during scrolling. If the slot scrolls out of view,
+ * focus moves to the nearest visible cell. Never takes focus back after the user has left the grid.
+ */
 export function useGridFocus(grid: { readonly current: HTMLElement | null }, rows: number, first: number, columns: number) {
   const [wanted, setWanted] = useState<GridPlace>({ row: 1, slot: 1 });
   const [reading, setReading] = useState(false);
@@ -17,11 +18,11 @@ export function useGridFocus(grid: { readonly current: HTMLElement | null }, row
   useEffect(() => {
     const root = grid.current;
     if (root === null || !within.current) return;
-    // The cell that had the focus is gone, or another is to have it.
+    // Refocus only if the focused cell was removed or a focus move is pending.
     if (!moves.current && document.activeElement !== document.body) return;
     const cell = root.querySelector<HTMLElement>(`[data-row="${place.row}"][data-slot="${place.slot}"]`);
     if (cell !== document.activeElement) cell?.focus({ preventScroll: true });
-    // A slot that is still to come into the stretch is waited for.
+    // The move stays pending until the target slot has scrolled into view.
     if (place.slot === wanted.slot) moves.current = false;
   });
   return {
@@ -43,7 +44,7 @@ export function useGridFocus(grid: { readonly current: HTMLElement | null }, row
   };
 }
 
-/** While someone reads it by keys, the grid does not run away: it follows the end of the log again once they have left. */
+/** Stops the grid from following the end of the log during playback while the user navigates it by keyboard. */
 function useHeld(reading: boolean, first: number): void {
   const holds = useRunState((s) => s.playing) && reading;
   const from = useRef(first);

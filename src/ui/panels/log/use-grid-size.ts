@@ -1,5 +1,5 @@
-// How many columns fit. Two probes, set in the grid's own type, tell the width of a label and of a cell, so that text size, presenter mode
-// and a font that loads late all count.
+// Computes how many columns fit. Two probe elements in the grid's font give the label and cell widths, which accounts for text size,
+// presenter mode and late font loading.
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import { columnsThatFit } from './columns.ts';
 
@@ -8,7 +8,7 @@ export interface GridSize {
   /** Width of the row labels, px. */
   readonly label: number;
   readonly width: number;
-  /** Too narrow for long words. */
+  /** Whether the grid is too narrow for long labels. */
   readonly narrow: boolean;
 }
 
@@ -16,7 +16,7 @@ type Probe = RefObject<HTMLElement | null>;
 
 const NARROW_BELOW_REM = 27;
 
-/** `box`: what the grid may fill. `label`, `cell`: as wide as the widest of their kind. */
+/** `box` is the available area. `label` and `cell` are probes as wide as the widest label and cell. */
 export function useGridSize(box: Probe, label: Probe, cell: Probe): GridSize {
   const [size, setSize] = useState<GridSize>({ columns: 0, label: 0, width: 0, narrow: false });
   useLayoutEffect(() => {

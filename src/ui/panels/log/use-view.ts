@@ -1,5 +1,4 @@
-// Tells the worker which slots the grid shows, whenever that changes, and again to a worker that was started anew.
-//   choices.logFirst, columns → makeLatest → engine 'view' → the next frame's log
+// Sends the visible slot range to the worker whenever it changes or the worker restarts. The next frame contains those slots.
 import { useEffect } from 'react';
 import { useChoices } from '../../state/choices.ts';
 import { engine } from '../../state/engine.ts';
@@ -12,12 +11,12 @@ export function useView(columns: number): void {
   const firstSlot = useChoices((c) => c.logFirst);
   const ready = useRunState((s) => s.engine === 'ready');
   useEffect(() => {
-    // A refusal or a lost engine leaves the grid as it is; the next frame says what it shows, and readiness asks again.
+    // Errors are safe to ignore: the grid keeps its current slots, and the request is repeated when the engine is ready again.
     if (columns > 0 && ready) sendView({ firstSlot, slots: columns }).catch(() => undefined);
   }, [columns, firstSlot, ready]);
 }
 
-/** Moves the grid: a first slot, or null to follow the tip. */
+/** Sets the first visible slot. Null follows the end of the log. */
 export function showFrom(first: number | null): void {
   if (useChoices.getState().logFirst === first) return;
   useChoices.setState((c) => {

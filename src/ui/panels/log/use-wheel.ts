@@ -1,4 +1,3 @@
-// The wheel and the finger on the log grid: pixels become whole slots, and what is left over is kept for the next turn.
 import { useEffect, type RefObject } from 'react';
 import { useChoices } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -8,7 +7,7 @@ import { showFrom } from './use-view.ts';
 const PIXELS_A_SLOT = 36;
 const PIXELS_A_LINE = 20;
 
-/** The wheel moves the stretch of slots, sideways always, and up and down where the rows themselves need no scrolling. A finger drags it. */
+/** Scrolls the visible slots by wheel or touch drag. Vertical wheel motion counts only if the rows themselves do not scroll. */
 export function useWheel(box: RefObject<HTMLDivElement | null>, columns: number): void {
   useEffect(() => {
     const element = box.current?.parentElement ?? null;
@@ -39,7 +38,7 @@ function wheelPixels(e: WheelEvent, rowsScroll: boolean): number {
   return wanted * (e.deltaMode === WheelEvent.DOM_DELTA_LINE ? PIXELS_A_LINE : 1);
 }
 
-/** Turns pixels into whole slots and keeps what is left over. */
+/** Converts pixels to whole slots, carrying the remainder over to the next event. */
 function makeMover(columns: number) {
   let left = 0;
   let finger = 0;

@@ -1,4 +1,3 @@
-// The log grid in words, on a moment of a real world.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
@@ -26,7 +25,7 @@ const cell = (part: Partial<CellFrame>): CellFrame => ({
   ...part,
 });
 
-test('a slot with votes in several ballots of one node is told, as long as it is not chosen', () => {
+test('flags an unchosen slot with votes in several ballots of the same node', () => {
   const of = (round: number, node: number): CellFrame => cell({ ballot: { round, node, text: `${round}.n${node}` } });
   const rowsOf = (...cells: readonly CellFrame[]) =>
     cells.map((c, i) => ({ node: i + 1, cells: [cell({ ballot: null, state: 'empty' }), c] }));
@@ -37,7 +36,7 @@ test('a slot with votes in several ballots of one node is told, as long as it is
 });
 
 describe('a cell', () => {
-  test('says who, where, how sure and in which ballot', () => {
+  test('describes its node, slot, state and ballot', () => {
     expect(sayCell(cell({}), 13, 2)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
     expect(sayCell(cell({ state: 'written' }), 13, 2)).toContain('a crash may take it');
     expect(sayCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4)).toContain('holds nothing here');
@@ -47,13 +46,13 @@ describe('a cell', () => {
     expect(sayTruth(cell({ state: 'chosen' }), 13)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
   });
 
-  test('names the members of a configuration by their numbers, and says the whole in words', () => {
+  test('abbreviates a configuration to its member count, and lists the members in the description', () => {
     expect(shortEntry('{n1 n2 n3 n4 n6}')).toBe('{5 n}');
     expect(shortEntry('{n1 n2 n3 n4 n5 n6 n7}')).toBe('{7 n}');
     expect(sayCell(cell({ text: '{n1 n2 n4}' }), 13, 2)).toContain('voted for the configuration {n1 n2 n4} in ballot');
   });
 
-  test('says who governs its slot, where members change', () => {
+  test('names the members that govern its slot when membership changes', () => {
     const members = [
       { from: 1, members: [1, 2, 3] },
       { from: 9, members: [1, 2, 4] },
@@ -65,30 +64,30 @@ describe('a cell', () => {
     expect(governFrom({ members, first: 10, count: 8 })).toEqual([]);
   });
 
-  test('is cut where it is long', () => {
+  test('truncates long text', () => {
     expect(shortEntry('x=82')).toBe('x=82');
     expect(shortEntry('x=27 if v0')).toBe('x=27…');
   });
 
-  test('says how many commands are in it, whatever else is cut', () => {
+  test('keeps the command count of a batch when truncated', () => {
     expect(shortEntry('x=97 +11')).toBe('x +11');
     expect(shortEntry('x=1 +2')).toBe('x +2');
     expect(shortEntry('y=5 if v3 +3')).toBe('y +3');
   });
 
-  test('is the same by value', () => {
+  test('is compared by value', () => {
     expect(sameCell(cell({}), cell({}))).toBe(true);
     expect(sameCell(cell({}), cell({ state: 'chosen' }))).toBe(false);
     expect(sameCell(cell({}), cell({ ballot: null }))).toBe(false);
   });
 });
 
-describe('a moment', () => {
+describe('a frame of a simulated world', () => {
   const world = makeWorld({ config: DEFAULT_CONFIG });
   for (let i = 0; i < 1500; i++) world.step();
   const frame = projectFrame(world, { firstSlot: null, slots: 12 }, null, '');
 
-  test('each row is a sentence that says how far it is applied', () => {
+  test('describes the applied index of each row', () => {
     for (const n of frame.nodes) expect(sayRow(n, frame.log)).toContain(`n${n.id} has applied up to slot ${n.appliedIndex}`);
   });
 
@@ -96,7 +95,7 @@ describe('a moment', () => {
     expect(sayWindow(frame.log)).toBe(`window ${frame.log.commitIndex + 1}–${frame.log.windowEnd}`);
   });
 
-  test('the leader is named', () => {
+  test('labels the leader', () => {
     expect(frame.nodes.map((n) => roleWord(n, false)).filter((w) => w === 'leads')).toHaveLength(1);
     expect(roleWord({ ...frame.nodes[0]!, status: 'crashed' }, false)).toBe('crashed');
   });

@@ -1,5 +1,5 @@
-// Numbers: what a command costs in messages and round trips, how many are answered and how fast, beside a model; what waits at the leader; and what a
-// crash now would take. All of it is measured in the run shown; nothing is estimated but the model's column.
+// Metrics of the current run: messages and round trips per command, throughput, latency, queues at the leader, and what a crash would lose.
+// Only the model column is an estimate.
 import { formatSpan } from '../../../base/words.ts';
 import { lazy, Suspense } from 'react';
 import { ChartNoAxesColumn, Columns2 } from 'lucide-react';
@@ -27,7 +27,7 @@ export function NumbersPanel() {
   return (
     <>
       {answered ? <Beside frame={frame} /> : <Nothing />}
-      {/* Stays while one goes back in it, to the start too. */}
+      {/* Stays mounted when the user seeks backward in the chart, even to before the first reply. */}
       <Suspense fallback={null}>
         <OverTime />
       </Suspense>
@@ -116,7 +116,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
   );
 }
 
-/** Q1–Q5: what each way of reading costs, and how far behind its answers were known to be. */
+/** Q1–Q5: the cost of each read mode, and the known staleness of its replies. */
 function Reads({ reads, members }: { readonly reads: Figures['reads']; readonly members: number }) {
   return (
     <Section title="Reads" note="by how they are answered">

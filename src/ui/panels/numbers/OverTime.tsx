@@ -1,5 +1,5 @@
-// The run over time, bin by bin: who led, answers, latency, what waited, messages. Executed again by the engine when it is looked at; pressing goes to
-// the moment, and the line is the moment shown. The same in a table.
+// Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
+// compute them. Clicking a chart seeks to that time.
 import { formatSpan } from '../../../base/words.ts';
 import { useEffect, useState } from 'react';
 import { formatTime, nameOf } from '../../../base/units.ts';

@@ -1,5 +1,5 @@
-// The charts over time, one under another on one axis, each from zero. A slider to the keyboard: the arrows go bin by bin. The line of the moment shown
-// is moved by a painter; what comes after it is veiled, as on the time track.
+// Stacked charts on a shared time axis, each starting at zero. Acts as a slider: arrow keys move by one bin. A paint callback moves the
+// playhead line and dims everything after it, as on the timeline.
 import { formatTime } from '../../../base/units.ts';
 import { formatSpan } from '../../../base/words.ts';
 import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
@@ -15,12 +15,12 @@ import { sayBin, stepPath, TREND_ROWS, valuesOf, type TrendRow } from './trend-r
 interface TrendChartsProps {
   readonly trend: TrendFrame;
   readonly leaderSpans: readonly LeaderSpan[];
-  /** The bin of which the figures are said. */
+  /** The bin whose values are displayed. */
   readonly bin: number;
   readonly onPoint: (bin: number | null) => void;
 }
 
-/** In rem, and for the axis in ems of the chart's letters. */
+/** `HEIGHT` is in rem. `LEFT`, the axis margin, is in em of the chart's font. */
 const HEIGHT = 3.25;
 const LEFT = 4;
 
@@ -81,7 +81,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onPoint }: TrendChartsPro
   );
 }
 
-/** Who led, coloured as everywhere. */
+/** Leadership periods, in the usual node colors. */
 function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: X }) {
   return (
     <div className="trend-leaders" style={{ marginLeft: x(0) }}>

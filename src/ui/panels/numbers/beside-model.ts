@@ -1,5 +1,5 @@
-// Measured figures, and what a model says they should be, in the same units. The model knows the cluster, the network and the disks as they are set;
-// where it says nothing, neither does its column. Pure.
+// Compares measured metrics with the analytical model's predictions, in the same units. The model uses the configured cluster, network and
+// disks.
 import { formatSpan } from '../../../base/words.ts';
 import type { Figures } from '../../../core/metrics/figures.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
@@ -10,11 +10,11 @@ import type { Frame } from '../../../core/view/frame.ts';
 export interface Figure {
   readonly name: string;
   readonly measured: string;
-  /** Measured before a setting was changed last; '' where nothing was. */
+  /** Value measured before the last setting change, or '' if there is none. */
   readonly before: string;
-  /** '–' where the model says nothing. */
+  /** '–' if the model has no prediction. */
   readonly model: string;
-  /** One sentence, where the figure needs one. */
+  /** Optional one-sentence explanation. */
   readonly says?: string;
 }
 
@@ -22,11 +22,11 @@ type Seen = Pick<Frame, 'config' | 'counters' | 'members' | 'leader'>;
 
 const NONE = '–';
 
-/** To three figures: `8`, `12.4`, `0.25`. */
+/** Formats a rate with about three significant digits: `8`, `12.4`, `0.25`. */
 export const formatRate = (n: number): string =>
   n >= 1000 ? Math.round(n).toLocaleString('en') : String(Number(n.toPrecision(n < 1 ? 2 : 3)));
 
-/** Null: too little has been answered since a setting was changed. */
+/** Returns null if too few commands have been answered since the last setting change. */
 export function figuresBeside(frame: Seen): { readonly cost: readonly Figure[]; readonly speed: readonly Figure[] } | null {
   const recent = frame.counters.recent ?? null;
   if (recent === null) return null;
@@ -60,7 +60,7 @@ export function figuresBeside(frame: Seen): { readonly cost: readonly Figure[]; 
 
 const perCommand = ({ commands }: Figures, n: number): string => (commands === 0 ? NONE : formatRate(n / commands));
 
-/** The members as they are, the leader's disk first, as the model wants them. */
+/** The config as the model expects it: the current members only, with the leader's disk first. */
 export function modelledConfig({ config, members, leader }: Seen): Config {
   const nodes = members ?? Array.from({ length: config.nodes }, (_, i) => i + 1);
   const order = leader === null ? nodes : [leader.node, ...nodes.filter((n) => n !== leader.node)];
@@ -88,7 +88,9 @@ function modelOf(frame: Seen): Modelled {
   };
 }
 
-/** What one command at a time could bring, and a full window: where the first is left behind, pipelining and batches are at work. */
+/**
+ * Describes the predicted throughput for one command at a time and for a full window. Exceeding the first requires pipelining or batching.
+ */
 export function sayLimits(frame: Seen): string {
   const unknown = unknownToModel(frame.config);
   if (unknown !== null) return `The model does not know ${unknown}, so it gives no throughput and no latency here.`;
@@ -100,7 +102,7 @@ export function sayLimits(frame: Seen): string {
   );
 }
 
-/** Q1–Q5: what an answer of this kind takes among the nodes. */
+/** Q1–Q5: describes the messages that a read in this mode needs between nodes. */
 export function costOfRead(mode: ReadMode, members: number): string {
   const round = `${2 * (members - 1)} messages`;
   switch (mode) {

@@ -1,4 +1,4 @@
-// Figures beside the model, on real runs: they agree where the model speaks, and are silent where nothing has been measured.
+// Compares metrics from real runs with the model's predictions.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
 import { count, makeCounters } from '../../../core/metrics/counters.ts';
@@ -22,8 +22,8 @@ const model = (change: Partial<Config>, events = 8_000) => {
   return Object.fromEntries([...cost, ...speed].map((f) => [f.name, [Number.parseFloat(f.measured), Number.parseFloat(f.model)] as const]));
 };
 
-describe('figures beside the model', () => {
-  test('none before anything is answered', () => {
+describe('measured metrics and the model', () => {
+  test('has no metrics before the first reply', () => {
     expect(figuresBeside(measured({}, 20))).toBeNull();
   });
 
@@ -33,40 +33,40 @@ describe('figures beside the model', () => {
     ['Basic Paxos, one client', { election: 'basic', clients: 1 }],
     ['a battery-backed cache', { syncMicros: 8_000, battery: true }],
     ['one slow follower', { nodeSyncMicros: [null, 40_000] }],
-  ] as const)('agree in a calm world: %s', (_, change) => {
+  ] as const)('agree in a fault-free world: %s', (_, change) => {
     for (const [name, [found, expected]] of Object.entries(model(change))) {
       if (Number.isNaN(expected)) continue;
       expect(Math.abs(found - expected), `${name}: ${found}, by the model ${expected}`).toBeLessThanOrEqual(expected * 0.1 + 0.05);
     }
   });
 
-  test('the leader’s disk is the leader’s, whoever leads', () => {
+  test('models the disk of the current leader', () => {
     const frame = measured({ nodeSyncMicros: [null, 9_000] }, 2_000);
     const led = { ...frame, leader: { node: 2, ballot: { round: 3, node: 2, text: '3.n2' } } };
     expect(modelledConfig(led).nodeSyncMicros.slice(0, 2)).toEqual([9_000, null]);
     expect(modelledConfig({ ...led, members: [1, 2, 4] }).nodes).toBe(3);
   });
 
-  test('a disk for which nobody waits limits nothing', () => {
+  test('a battery-backed cache removes the sync latency limit', () => {
     expect(sayLimits(measured({ syncMicros: 8_000, syncPolicy: 'each' }, 20))).toContain('35.7 a second, a full window 125;');
     expect(sayLimits(measured({ syncMicros: 8_000, syncPolicy: 'each', battery: true }, 20))).toContain(
       '49.9 a second, a full window 399;',
     );
   });
 
-  test('in Basic mode one command waits for the other', () => {
+  test('Basic mode handles one command at a time', () => {
     expect(sayLimits(measured({ election: 'basic' }, 20))).toContain('23.3 a second, and in Basic mode there are no more;');
     const shown = figuresBeside(measured({ election: 'basic', clients: 16, thinkMicros: 0 }, 20_000))!;
     expect([...shown.cost.slice(0, 2), ...shown.speed].map((f) => f.model)).toEqual(['–', '–', '–', '–', '–']);
   });
 
-  test('a read costs what its mode says', () => {
+  test('describes the cost of each read mode', () => {
     expect(costOfRead('log', 5)).toBe('takes a slot, and 8 messages');
     expect(costOfRead('quorum', 3)).toBe('takes 4 messages, once for all that wait');
     for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const) expect(costOfRead(mode, 5)).toContain('no message');
   });
 
-  test('rates to three figures', () => {
+  test('formats rates to three significant digits', () => {
     expect([8, 12.437, 0.25, 12_345.6].map(formatRate)).toEqual(['8', '12.4', '0.25', '12,346']);
   });
 });

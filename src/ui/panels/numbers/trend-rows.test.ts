@@ -1,4 +1,3 @@
-// The charts over time as data: rates of the part of a bin that has passed, steps that break where nothing can be said, and who led.
 import { expect, test } from 'vitest';
 import type { TrendBin } from '../../../core/metrics/trend.ts';
 import { binAt, leaderAt, sayBin, stepPath, TREND_ROWS, valuesOf, type Seen } from './trend-rows.ts';
@@ -13,20 +12,20 @@ const [rate, latency, queued, messages] = TREND_ROWS as readonly [
   (typeof TREND_ROWS)[0],
 ];
 
-test('the last bin counts for as long as it has lasted, and says nothing when it has just begun', () => {
+test('the last bin uses its elapsed time, and has no value when it has just begun', () => {
   const of = rate.lines[0]!.of;
   expect(valuesOf(seen(250_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, 80]);
   expect(valuesOf(seen(210_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, null]);
 });
 
-test('a bin in words', () => {
+test('formats the values of a bin', () => {
   const s = seen(300_000, BIN, EMPTY, BIN);
   expect(TREND_ROWS.map((r) => sayBin(r, s, 0))).toEqual(['40', '40 ms · 99 % 45 ms', '2', '8']);
   expect([rate, latency, queued, messages].map((r) => sayBin(r, s, 1))).toEqual(['0', 'no answer', '1', 'no answer']);
   expect(sayBin(queued, { ...s, at: 210_000 }, 2)).toBe('just begun');
 });
 
-test('steps are flat over a bin, upright between neighbours, and broken where nothing is known', () => {
+test('a step path is horizontal within a bin, vertical between bins, and broken at missing values', () => {
   expect(
     stepPath(
       [1, 2, null, 3],
@@ -43,7 +42,7 @@ test('steps are flat over a bin, upright between neighbours, and broken where no
   ).toBe('');
 });
 
-test('the bin of a moment, and who led in it', () => {
+test('finds the bin at a time and the leader in a range', () => {
   expect(binAt(seen(300_000, BIN, BIN, BIN), 199_999)).toBe(1);
   expect(binAt(seen(300_000, BIN, BIN, BIN), 900_000)).toBe(2);
   expect(binAt(seen(0), 5)).toBeNull();

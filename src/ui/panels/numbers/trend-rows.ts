@@ -1,4 +1,4 @@
-// The charts over time as data: which figures of a bin each draws, their lines as steps, and the same in words. Pure.
+// Definitions of the trend charts: the metrics that each plots, their step paths and their text form.
 import { formatSpan } from '../../../base/words.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { TrendBin, TrendSeen } from '../../../core/metrics/trend.ts';
@@ -12,12 +12,12 @@ type Figure = (bin: TrendBin, spanMicros: Micros) => number | null;
 export interface TrendRow {
   readonly id: 'rate' | 'latency' | 'queued' | 'messages';
   readonly title: string;
-  /** Each of its lines, the main one first; its name where there are several. */
+  /** The chart's lines, main line first. `name` is set only if there are several. */
   readonly lines: readonly { readonly name: string; readonly of: Figure }[];
   readonly say: (y: number) => string;
 }
 
-/** Of the last bin less has passed than its width; from less than this share nothing is concluded. */
+/** Minimum elapsed fraction of the last bin before its values are shown. */
 const LEAST_SHARE = 0.25;
 
 const each = (n: number, { answered }: TrendBin): number | null => (answered === 0 ? null : n / answered);
@@ -47,24 +47,24 @@ export const TREND_ROWS: readonly TrendRow[] = [
   },
 ];
 
-/** How much of a bin has passed; null: it has just begun. */
+/** Elapsed time within a bin, or null if the bin has only just begun. */
 function spanOf({ binMicros, at }: Seen, bin: number): Micros | null {
   const span = Math.min(binMicros, at - bin * binMicros);
   return span < LEAST_SHARE * binMicros ? null : span;
 }
 
-/** The figure of each bin; null: nothing can be said. */
+/** A metric's value for each bin, with null where there is no data. */
 export const valuesOf = (seen: Seen, of: Figure): readonly (number | null)[] =>
   seen.bins.map((bin, i) => {
     const span = spanOf(seen, i);
     return span === null ? null : of(bin, span);
   });
 
-/** The bin of a moment, or null where there is none. */
+/** Index of the bin containing a time, or null if there are no bins. */
 export const binAt = ({ bins, binMicros }: TrendSeen, at: Micros): number | null =>
   bins.length === 0 ? null : Math.max(0, Math.min(bins.length - 1, Math.floor(at / binMicros)));
 
-/** Flat over each bin, upright between neighbours, and broken where nothing can be said. */
+/** SVG path of a step chart, broken at null values. */
 export function stepPath(values: readonly (number | null)[], x: (bin: number) => number, y: (value: number) => number): string {
   let d = '';
   let before: number | null = null;
@@ -77,7 +77,7 @@ export function stepPath(values: readonly (number | null)[], x: (bin: number) =>
 
 const round = (n: number): number => Math.round(n * 10) / 10;
 
-/** A row's figures of one bin: `33/s`, `40 ms · 99 % 45 ms`. */
+/** Formats a chart's values for one bin, such as `40 ms · 99 % 45 ms`. */
 export function sayBin({ lines, say }: TrendRow, seen: Seen, bin: number): string {
   if (spanOf(seen, bin) === null) return 'just begun';
   const said = lines.flatMap(({ name, of }, i) => {
@@ -87,7 +87,7 @@ export function sayBin({ lines, say }: TrendRow, seen: Seen, bin: number): strin
   return said.length === 0 ? 'no answer' : said.join(' · ');
 }
 
-/** Who led last within the bin; 0: nobody. */
+/** The last leader within a time range, or 0 if there was none. */
 export function leaderAt(leaderSpans: readonly LeaderSpan[], from: Micros, to: Micros): number {
   return leaderSpans.findLast((r) => r.from < to && (r.to ?? Infinity) > from)?.node ?? 0;
 }

@@ -1,4 +1,4 @@
-// Where nodes and clients are: a ready set of regions, a map, and a table.
+// Places nodes and clients in regions, using a preset, a map or a table.
 import { useState } from 'react';
 import { nameOf } from '../../../base/units.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -14,7 +14,7 @@ const NO_REGIONS = { label: 'No regions: one delay for all', regions: DEFAULT_CO
 const OWN = 'own';
 
 interface RegionEditorProps extends RegionProps {
-  /** There is no way back to a world without regions. */
+  /** Omits the option of having no regions. */
   readonly required?: boolean;
   readonly onPreset: (regions: string) => void;
 }

@@ -1,4 +1,4 @@
-// A sketch of the world with the cloud regions as buttons, and who is in each.
+// Schematic world map with a button for each cloud region, labeled with the nodes and clients in it.
 import { nameOf } from '../../../base/units.ts';
 import { joinWords } from '../../../base/words.ts';
 import { CLOUD_REGIONS, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
@@ -6,7 +6,7 @@ import type { Config } from '../../../core/sim/config.ts';
 import { regionLabel, regionOf, regionsOf } from '../../../core/sim/regions.ts';
 import { addressesOf, pairsOf } from './edits.ts';
 
-/** Degrees east and degrees south, like everything on this map. */
+/** Region coordinates in degrees east and south, the coordinate system of the whole map. */
 const PLACES: Readonly<Record<CloudRegion, readonly [number, number]>> = {
   'west-us': [-122, -38],
   'east-us': [-78, -37],
@@ -26,12 +26,12 @@ const LAND = [
   'M114 22 131 12 140 17 142 11 153 27 149 38 140 37 131 31 115 34Z',
   'M130-32 140-35 144-44 141-44 137-37ZM-5-50 1-51-3-58-6-57ZM96-5 106 4 115 8 104 6ZM109-1 117-7 116 4 110 3Z',
 ].join('');
-/** More names than these are counted. */
+/** A region with more occupants than this shows the first name and a count. */
 const NAMED = 2;
 
 interface RegionMapProps {
   readonly config: Config;
-  /** Who a press moves: `n2`. */
+  /** Name of the node or client that a click moves, such as `n2`. */
   readonly who: string;
   readonly disabled: boolean;
   readonly onPress: (region: CloudRegion) => void;

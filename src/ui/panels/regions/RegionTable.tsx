@@ -1,4 +1,4 @@
-// The regions as a table: where each node and client is, and the round trip between each two regions.
+// Table editor for the region of each node and client, and the round-trip time between each pair of regions.
 import { useState } from 'react';
 import { nameOf } from '../../../base/units.ts';
 import { CLOUD_REGIONS, CLOUD_SOURCE } from '../../../core/sim/cloud-regions.ts';

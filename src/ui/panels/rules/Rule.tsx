@@ -1,4 +1,4 @@
-// One rule of SPEC.md, in its words.
+// Displays the text of one rule from SPEC.md.
 import paxos from '../../../protocols/paxos/SPEC.md?raw';
 import raft from '../../../protocols/raft/SPEC.md?raw';
 import { parseInline } from '../../../core/markdown/markup.ts';

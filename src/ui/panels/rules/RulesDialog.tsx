@@ -1,4 +1,4 @@
-// What the rules say that an event follows (L3, D1): press their codes in the event list.
+// Shows the rules behind an event, such as L3 or D1. Opened by clicking the rule codes in the event list.
 import { closeDialog, useChoices } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Dialog } from '../../kit/Dialog.tsx';

@@ -1,4 +1,3 @@
-// Every rule that an event names can be read in the page.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { rulesIn } from './rules.ts';
@@ -6,12 +5,12 @@ import { rulesIn } from './rules.ts';
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 const rules = rulesIn(read('protocols/paxos/SPEC.md'));
 
-it('has the text and the heading of each rule', () => {
+it('parses the text and heading of each rule', () => {
   expect(rules.get('L3')).toEqual({ code: 'L3', about: 'Leader', text: expect.stringMatching(/^For each slot .*\. \[PMS §3\]/) });
   for (const { text } of rules.values()) expect(text).toMatch(/^\S[^\n]{20,}[.\])]$/);
 });
 
-it('has all that the events name', () => {
+it('includes every rule that an event refers to', () => {
   const named = new Set(
     [...read('core/narration/testdata/sentences.txt').matchAll(/\. \[((?:[A-Z]\d+ ?)+)\] ·/g)].flatMap((m) => m[1]!.split(' ')),
   );

@@ -1,14 +1,14 @@
-// The rules of SPEC.md by their codes, in its words: the page shows what the code is written by.
+// Parses SPEC.md, so that the page shows the same rule text that the code implements.
 import { LINE_ENDS } from '../../../core/scenario/clean-text.ts';
 
 export interface Rule {
   readonly code: string;
-  /** The heading that it stands under. */
+  /** Heading of the section that contains the rule. */
   readonly about: string;
   readonly text: string;
 }
 
-/** A rule is a paragraph that begins with its code: `**L3** For each slot…`. */
+/** Indexes rules by code. A rule is a paragraph that starts with its code in bold: `**L3** For each slot…`. */
 export function rulesIn(spec: string): ReadonlyMap<string, Rule> {
   const rules = new Map<string, Rule>();
   let about = '';

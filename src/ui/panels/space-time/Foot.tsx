@@ -1,4 +1,4 @@
-// The line beneath the diagram: what is selected and what it follows from; what is left out; or else what the signs mean.
+// Footer of the space-time diagram. Shows the selection and its causes, a warning about omitted data, or the legend.
 import { useChoices } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { sayBecause, sayLeftOut } from '../../../core/view/space-time/text.ts';

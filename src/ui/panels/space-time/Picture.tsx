@@ -1,4 +1,4 @@
-// The drawn part of the diagram: the canvas, what the pointer and the keys do on it, and the words of what is pointed at beside the pointer.
+// Canvas of the space-time diagram, with its pointer and keyboard handling and its hover tooltip.
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
 import { Waypoints } from 'lucide-react';
 import { hoverCommand } from '../../state/actions.ts';
@@ -15,7 +15,7 @@ interface PictureProps {
   readonly diagram: Diagram;
   readonly turning: boolean;
   readonly surface: RefObject<HTMLDivElement | null>;
-  /** Why there is nothing to draw, or ''. */
+  /** Error message shown when there is nothing to draw, or ''. */
   readonly error: string;
 }
 
@@ -23,7 +23,7 @@ interface Pointed {
   readonly hit: Hit;
   readonly x: number;
   readonly y: number;
-  /** On which side of the pointer there is more room, and how much, px. */
+  /** The side of the pointer with more room. `room` is its width in px. */
   readonly side: 'left' | 'right';
   readonly room: number;
   readonly above: boolean;
@@ -96,7 +96,7 @@ function Card({ pointed }: { readonly pointed: Pointed }) {
   );
 }
 
-/** Pointing lights and tells, a press selects, a press with Shift or a second one shows the moment. */
+/** Hovering highlights and shows a tooltip. A click selects; Shift+click or a double click seeks to the event. */
 function usePointer(box: RefObject<HTMLDivElement | null>, diagram: Diagram, setPointed: (pointed: Pointed | null) => void) {
   const last = useRef<Hit | null>(null);
   const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: Hit | null } => {
@@ -129,7 +129,7 @@ function usePointer(box: RefObject<HTMLDivElement | null>, diagram: Diagram, set
   };
 }
 
-/** The canvas is as large as the box, whatever is scrolled. */
+/** Keeps the canvas the size of its visible container, regardless of the scrollable height. */
 function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCanvasElement | null>, diagram: Diagram): void {
   useLayoutEffect(() => {
     const [holder, element] = [box.current, canvas.current];
@@ -155,7 +155,7 @@ function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCa
   }, [box, canvas, diagram]);
 }
 
-/** As high as the lanes are, so that what does not fit can be scrolled to. */
+/** Sizes the scroll spacer to the total height of the lanes. */
 function useGround(ground: RefObject<HTMLDivElement | null>, diagram: Diagram): void {
   useEffect(
     () =>

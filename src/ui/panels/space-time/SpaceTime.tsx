@@ -1,5 +1,5 @@
-// The space–time diagram: a lane a node, time from left to right, every message from where it was sent to where it arrived or was lost, with what
-// the disks did meanwhile. It goes along with the moment shown until it is moved by hand.
+// Space-time diagram: one lane per node, time from left to right, with every message and all disk activity. Follows the playhead until the
+// user moves the view.
 import { useRef, type ReactNode } from 'react';
 import { Waypoints } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';

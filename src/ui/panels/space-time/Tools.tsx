@@ -1,4 +1,4 @@
-// The buttons of the diagram: what it shows, how close, and whether it goes along with the moment shown.
+// Toolbar of the space-time diagram: filters, zoom, playhead following and export.
 import { ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, ZoomIn, ZoomOut } from 'lucide-react';
 import { useChoices } from '../../state/choices.ts';
 import { IconButton } from '../../kit/Button.tsx';

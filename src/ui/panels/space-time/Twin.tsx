@@ -1,4 +1,4 @@
-// The diagram in words, for those who do not see it: what is in view, brought up to date when the run stands still or the view has settled.
+// Describes the visible part of the diagram for screen readers. Updates only while paused, once the view has settled.
 import { useEffect, useState } from 'react';
 import { useChoices } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -8,7 +8,7 @@ import { termsNow } from '../../kit/InTerms.tsx';
 import type { Diagram } from './diagram.ts';
 import type { StretchFeed } from './feed.ts';
 
-/** Nothing has changed for so long. */
+/** Debounce delay before the description is updated. */
 const SETTLED_MILLIS = 400;
 
 export function Twin({ diagram, feed }: { readonly diagram: Diagram; readonly feed: StretchFeed }) {

@@ -1,4 +1,5 @@
-// What a press or a key does in the diagram: select, show the moment, go from event to event, move the view. One selection in all views.
+// Click and keyboard actions of the space-time diagram: select, seek, step between events, pan and zoom. The selection is shared by all
+// views.
 import { seek, selectHere } from '../../state/actions.ts';
 import { openDialog, useChoices } from '../../state/choices.ts';
 import { changeExport } from '../../../features/export/state/exporting.ts';
@@ -12,7 +13,7 @@ import { keepScale } from './use-pan-zoom.ts';
 export const ZOOM_STEP = 1.6;
 const PAGE = 0.8;
 
-/** Selects it, or nothing where it is selected already. */
+/** Selects the item, or deselects it if it is already selected and `keepSelected` is false. */
 export function press(hit: Hit | null, keep = false): void {
   const { selection: s } = useChoices.getState();
   if (hit === null) return selectHere(null);
@@ -29,7 +30,7 @@ export function press(hit: Hit | null, keep = false): void {
   selectHere(again ? null : { kind: 'flight', flight: id, ...(sentBy === null ? {} : { sentBy }) });
 }
 
-/** Shows the moment: of an event just after it, of a message just after it was sent. */
+/** Seeks to just after the event, or to just after the message was sent. */
 export function show(hit: Hit | null): void {
   if (hit === null || hit.kind === 'node') return;
   press(hit, true);
@@ -37,7 +38,7 @@ export function show(hit: Hit | null): void {
   if (event !== null) void seek(event + 1);
 }
 
-/** What is selected, as the diagram knows it. */
+/** The current selection as a diagram item, or null if the diagram does not contain it. */
 export function selectedHit(diagram: Diagram): Hit | null {
   const { selection } = useChoices.getState();
   const scene = diagram.scene;
@@ -51,7 +52,7 @@ export function selectedHit(diagram: Diagram): Hit | null {
   return flight === undefined ? null : { kind: 'flight', flight };
 }
 
-/** What a key does here; undefined: it is none of the diagram's. */
+/** Returns the diagram's action for a key, or undefined for an unhandled key. */
 export function keyAct(diagram: Diagram, key: string, shift: boolean): (() => void) | undefined {
   switch (key) {
     case 'ArrowRight':
@@ -91,7 +92,7 @@ export function asAtFirst(diagram: Diagram): void {
   if (frame !== null) diagram.reset(frame);
 }
 
-/** Opens the dialog with what is in view. */
+/** Opens the export dialog for the visible time range. */
 export function exportDiagram({ scene }: Diagram): void {
   changeExport({ format: 'diagram', span: scene === null ? null : spanOf(scene.layout, scene.view) });
   openDialog('export');
@@ -106,14 +107,14 @@ function along(diagram: Diagram, by: 1 | -1): void {
   const { selection } = useChoices.getState();
   const hit = selectedHit(diagram);
   const event = hit?.kind === 'flight' ? endOf(hit.flight, by) : selection?.kind === 'event' ? selection.event : null;
-  // What lies outside of all that is known here leads nowhere: it begins at the moment shown.
+  // If the selection is outside the loaded range, start from the playhead.
   const { first = 0, end = 0 } = diagram.scene?.stretch ?? {};
   const known = event !== null && event >= first && event < end;
   const from = !known ? null : hit?.kind === 'flight' ? event - by : event;
   go(diagram, stepAlong(stopsOf(diagram), from, virtualNow(), by));
 }
 
-/** Forwards a message leads to where it ended, back to what sent it. */
+/** Stepping forward from a message goes to the event that ended it; stepping back goes to the event that sent it. */
 const endOf = (f: PastFlight, by: 1 | -1): number | null => (by === 1 ? f.endedBy : f.sentBy);
 
 function across(diagram: Diagram, by: 1 | -1): void {
@@ -124,7 +125,7 @@ function across(diagram: Diagram, by: 1 | -1): void {
   go(diagram, stepAcross(stopsOf(diagram), scene.layout, hit.event, by));
 }
 
-/** Back along the chain of causes. */
+/** Selects the cause of the selected item. */
 function toCause(diagram: Diagram): void {
   const hit = selectedHit(diagram);
   const cause = hit?.kind === 'flight' ? hit.flight.sentBy : hit?.kind === 'event' ? (hit.event.because[0] ?? null) : null;

@@ -1,7 +1,7 @@
-// The pen on a canvas. Styles are set only where they differ from the last: with a thousand strokes a picture that is what costs.
+// Implements `Pen` on a 2D canvas. Style changes dominate the cost of a frame with a thousand strokes.
 import type { FillLook, LineLook, Pen, TextLook } from '../../../core/view/pen.ts';
 
-/** What a canvas must be able to do; a test has one that writes a log. */
+/** The subset of the canvas API that the pen uses, so that tests can substitute a recorder. */
 export type Canvas2D = Pick<
   CanvasRenderingContext2D,
   | 'beginPath'
@@ -33,7 +33,7 @@ const SOLID: readonly number[] = [];
 export class CanvasPen implements Pen {
   #context: Canvas2D;
   #family: string;
-  /** Outlines made once; there are few. */
+  /** Cache of parsed outline paths. There are only a few. */
   #outlines: Map<string, Path2D>;
 
   constructor(context: Canvas2D, family: string, outlines: Map<string, Path2D>) {

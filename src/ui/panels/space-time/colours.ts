@@ -1,4 +1,4 @@
-// The page's colours as a drawing on a canvas needs them: what the tokens say now, in this theme, with this contrast, or in the system's own colours.
+// Resolves the CSS color tokens for canvas drawing, reflecting the current theme, contrast and forced colors.
 import type { Colours } from '../../../core/view/picture/colours.ts';
 
 const NODE_COLOURS = 9;

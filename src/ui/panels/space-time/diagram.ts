@@ -1,6 +1,5 @@
-// The diagram outside React: what is in view, whether it goes along with the moment shown, and each picture of it. A painter of the frame source:
-// what moves is drawn from here, and React hears only of what changes seldom.
-//   frame source → paint(frame, t) → view → feed.need → drawSpaceTime on the canvas
+// View state and rendering of the space-time diagram, outside React. On each paint it updates the view, requests the needed data and draws
+// on the canvas. React is notified only of infrequent changes.
 import type { Micros } from '../../../base/units.ts';
 import { invalidate } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -32,7 +31,7 @@ import type { StretchFeed } from './feed.ts';
 export interface Size {
   readonly width: number;
   readonly height: number;
-  /** Height of small text, px. */
+  /** Font size of small text, in px. */
   readonly unit: number;
 }
 
@@ -40,11 +39,11 @@ export interface Looks {
   readonly chosen: Chosen;
   readonly heartbeats: boolean;
   readonly unfolded: boolean;
-  /** Page by page instead of gliding. */
+  /** Scroll page by page instead of smoothly. */
   readonly turning: boolean;
 }
 
-/** What the run is doing, as far as the diagram cares. */
+/** The playback state that the diagram depends on. */
 export interface Going {
   readonly key: string;
   readonly playing: boolean;
@@ -56,12 +55,12 @@ const NOBODY: Chosen = { event: null, flight: null, slot: null, node: null, comm
 const OUTLINES_KEPT = 200;
 
 export class Diagram {
-  /** Told when what React shows of it may have changed. */
+  /** Called when state that React renders may have changed. */
   onChange: () => void = () => undefined;
-  /** Told when the view was moved by anything but d3-zoom. */
+  /** Called when the view is moved by anything other than d3-zoom. */
   onMoved: (view: DiagramView) => void = () => undefined;
   follows = true;
-  /** Time passes too fast to be followed: a stretch at a time is shown. */
+  /** True when playback is too fast to follow, so the diagram shows one loaded range at a time. */
   fast = false;
   #onHeight: (height: number) => void = () => undefined;
   #feed: StretchFeed;
@@ -79,7 +78,7 @@ export class Diagram {
     if (scale !== null) this.#view = { scale: withinScale(scale), x: 0 };
   }
 
-  /** What was drawn last: for the pointer, the keys, and the words. */
+  /** The most recently drawn scene, used for hit testing, keyboard navigation and the text alternative. */
   get scene(): DiagramScene | null {
     return this.#scene;
   }
@@ -88,7 +87,7 @@ export class Diagram {
     return this.#view;
   }
 
-  /** What is lit where that is selected. */
+  /** The items that are highlighted when `hit` is selected. */
   litFor(hit: Hit): Lit | null {
     const chosen = {
       ...NOBODY,
@@ -97,7 +96,7 @@ export class Diagram {
     return this.#stretch === null ? null : litOf(this.#stretch, chosen);
   }
 
-  /** `listener` is told how high the lanes are, px, whenever that changes. Returns how to stop. */
+  /** Calls `listener` with the total lane height in px whenever it changes. Returns an unsubscribe function. */
   tellHeight(listener: (height: number) => void): () => void {
     this.#onHeight = listener;
     this.#height = 0;
@@ -117,7 +116,7 @@ export class Diagram {
     invalidate();
   }
 
-  /** By d3-zoom. */
+  /** Called by d3-zoom. Does not trigger `onMoved`. */
   setView(view: DiagramView): void {
     this.#view = view;
     invalidate();
@@ -130,7 +129,7 @@ export class Diagram {
     invalidate();
   }
 
-  /** By a factor, about the moment shown where it is in view, or else about the middle. */
+  /** Zooms around the playhead if it is visible, otherwise around the center. */
   zoom(factor: number, now: Micros): void {
     const scene = this.#scene;
     if (scene === null || this.#view === null) return;
@@ -139,7 +138,7 @@ export class Diagram {
     this.#move(zoomed(scene.layout, this.#view, factor, head > gutter && head < width ? head : (gutter + width) / 2));
   }
 
-  /** By a share of what is in view. */
+  /** Pans by a fraction of the visible width. */
   pan(share: number): void {
     const scene = this.#scene;
     if (scene === null || this.#view === null) return;
@@ -147,7 +146,7 @@ export class Diagram {
     this.#move({ ...this.#view, x: this.#view.x - share * (scene.layout.width - scene.layout.gutter) });
   }
 
-  /** As at first: a few round trips. */
+  /** Restores the default view, which spans a few round trips. */
   reset(frame: Frame): void {
     this.#view = null;
     this.follows = true;
@@ -156,7 +155,7 @@ export class Diagram {
     invalidate();
   }
 
-  /** Brings a moment into view. */
+  /** Scrolls a time into view. */
   reveal(t: Micros): void {
     if (this.#scene === null || this.#view === null) return;
     const view = revealed(this.#scene.layout, this.#view, t);
@@ -165,7 +164,7 @@ export class Diagram {
     this.#move(view);
   }
 
-  /** The moment to draw, and the stretch: null where there is nothing to draw yet. */
+  /** Builds the scene for time `t`. Returns null if there is nothing to draw yet. */
   prepare(frame: Frame, t: Micros, looks: Looks, going: Going, colours: Colours): DiagramScene | null {
     const size = this.#size;
     if (size === null || size.width <= 0) return null;
@@ -182,7 +181,7 @@ export class Diagram {
     }
     this.#need(layout, t, looks, going);
     const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
-    // What costs more is made anew when a stretch comes, not with every frame.
+    // Expensive results are recomputed when new data arrives, not on every frame.
     const lit = this.#memo.lit(loaded ?? stretch, looks.chosen);
     const labels = this.#memo.labels(loaded ?? stretch, layout, view.scale, lit);
     this.#scene = {
@@ -226,7 +225,7 @@ export class Diagram {
 
   #need(layout: DiagramLayout, t: Micros, looks: Looks, going: Going): void {
     const { from, to } = spanOf(layout, this.#view!);
-    // Where time runs ahead of what can be drawn, what has just been is asked for.
+    // When playback outruns drawing, request the range that has just passed.
     const shift = this.fast ? t - from - (to - from) * 0.9 : 0;
     this.#feed.need({
       key: going.key,
@@ -246,7 +245,7 @@ export class Diagram {
   }
 }
 
-// By texts, so that a frame with the same nodes changes nothing.
+// Takes the IDs as strings, so that memoization holds across frames with the same nodes.
 const layoutOf = (nodes: string, clients: string, size: Size, unfolded: boolean): DiagramLayout =>
   layoutDiagram({ nodes: numbers(nodes), clients: numbers(clients) }, { ...size, unfolded });
 
@@ -255,7 +254,7 @@ const numbers = (text: string): readonly number[] => (text === '' ? [] : text.sp
 const labelsOf = (s: SpaceTime, layout: DiagramLayout, scale: number, lit: Lit): readonly PlacedLabel[] =>
   placeLabels(s, layout, scale, lit.flights);
 
-/** Lanes without anything on them, until the first stretch comes. */
+/** Empty lanes, shown until the first data arrives. */
 const nothingOf = (frame: Frame): SpaceTime => ({
   from: frame.at,
   to: frame.at,
@@ -272,7 +271,7 @@ const nothingOf = (frame: Frame): SpaceTime => ({
   heartbeats: false,
 });
 
-/** The last result, while what it was made from is the same. */
+/** Memoizes the most recent call, comparing arguments by identity. */
 function memo<A extends readonly unknown[], R>(make: (...from: A) => R): (...from: A) => R {
   let last: { readonly from: A; readonly made: R } | null = null;
   return (...from) => {

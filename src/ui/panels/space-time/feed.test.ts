@@ -1,5 +1,3 @@
-// When the diagram asks for another stretch of the run: for what is in view and not there, seldom for what only goes on; what was overtaken is
-// thrown away.
 import { describe, expect, it } from 'vitest';
 import type { SpaceTime } from '../../../core/view/space-time/model.ts';
 import { howUrgent, StretchFeed, type LoadedStretch, type Need } from './feed.ts';
@@ -27,31 +25,31 @@ const loaded = (change: Partial<LoadedStretch> = {}): LoadedStretch => ({
 });
 const ASKED: Need = { ...NEED, from: 40_000, to: 260_000 };
 
-describe('how urgent', () => {
-  it('another place in view, or heartbeats that are not there, is asked for at once', () => {
+describe('fetch urgency', () => {
+  it('fetches immediately for another range or for missing heartbeats', () => {
     expect(howUrgent(NEED, null, null)).toBe('elsewhere');
     expect(howUrgent({ ...NEED, from: 10_000 }, ASKED, loaded())).toBe('elsewhere');
     expect(howUrgent({ ...NEED, heartbeats: true }, ASKED, loaded())).toBe('elsewhere');
   });
 
-  it('what is there is not asked for, nor what nobody has', () => {
+  it('does not fetch loaded data or data beyond the end of the run', () => {
     expect(howUrgent(NEED, ASKED, loaded())).toBe('not');
     expect(howUrgent({ ...NEED, to: 900_000 }, ASKED, loaded())).toBe('not');
   });
 
-  it('what has happened meanwhile is', () => {
+  it('fetches events that occurred since the last request', () => {
     expect(howUrgent({ ...NEED, tip: 310 }, ASKED, loaded())).toBe('on');
     expect(howUrgent({ ...NEED, fast: true }, ASKED, loaded())).toBe('on');
   });
 
-  it('what was left out is asked for again only elsewhere', () => {
+  it('refetches truncated data only when the focus time moves outside it', () => {
     const cut = loaded({ to: 140_000, leftOut: { earlier: false, later: true } });
     expect(howUrgent({ ...NEED, tip: 310, about: 130_000 }, ASKED, cut)).toBe('not');
     expect(howUrgent({ ...NEED, about: 190_000 }, ASKED, cut)).toBe('elsewhere');
   });
 });
 
-describe('the feed', () => {
+describe('the data loader', () => {
   function feedOf() {
     const asked: ((reply: LoadedStretch | null) => void)[] = [];
     const clock = { now: 0 };
@@ -66,7 +64,7 @@ describe('the feed', () => {
   }
   const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-  it('throws away what was overtaken', async () => {
+  it('discards a superseded response', async () => {
     const { feed, asked, clock } = feedOf();
     feed.need(NEED);
     clock.now = 100;
@@ -79,7 +77,7 @@ describe('the feed', () => {
     expect(feed.stretch).toBe(late);
   });
 
-  it('waits with what only goes on, and asks again for another run', async () => {
+  it('throttles updates as the run advances, and refetches for another run', async () => {
     const { feed, asked, clock, waits } = feedOf();
     feed.need(NEED);
     asked[0]!(loaded());

@@ -1,45 +1,47 @@
-// Has the stretch of the run that the diagram needs: asks the engine when what is in view is not there, or when the run has gone on; at once for
-// another place, a few times a second while it plays. What was overtaken is thrown away.
-//   paint → need → engine 'space-time' → stretch → the next paint
+// Loads the time range that the space-time diagram needs from the engine: immediately when the view moves to unloaded data, and a few times
+// a second as the run advances. Superseded responses are discarded.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Replies } from '../../../runtime/host/protocol.ts';
 
 export type LoadedStretch = NonNullable<Replies['space-time']>;
 export type Ask = (want: { from: Micros; to: Micros; about: Micros; heartbeats: boolean }) => Promise<Replies['space-time']>;
 
-/** What is in view, of which run, and how far that has come. */
+/** The visible time range of a run, and the run's latest event. */
 export interface Need {
-  /** Session and branch: another has another past. */
+  /** Identifies the session and branch. A change discards the loaded data. */
   readonly key: string;
   readonly from: Micros;
   readonly to: Micros;
   readonly about: Micros;
   readonly tip: EventNumber;
   readonly heartbeats: boolean;
-  /** Time runs ahead of what can be drawn: what is there is always too old. */
+  /** Playback is outrunning drawing, so the loaded data is always stale. */
   readonly fast: boolean;
 }
 
 export interface FeedHost {
   readonly ask: Ask;
-  /** Real time, ms. */
+  /** Wall-clock time, in ms. */
   readonly now: () => number;
-  /** Calls `again` after so many ms. */
+  /** Schedules a callback after a delay in ms. */
   readonly later: (again: () => void, millis: number) => void;
-  /** A stretch has come, or will not. */
+  /** Called when a request succeeds or fails, or a throttle delay ends. */
   readonly changed: () => void;
 }
 
-/** While the run goes on, it is asked again this often, and no more than a quarter of the time is spent on it. */
+/**
+ * Minimum interval between refreshes as the run advances. The interval also grows with the request's duration, to limit loading to about a
+ * quarter of the time.
+ */
 const EVERY_MILLIS = 180;
 const REST = 3;
-/** Another place in view is asked for at most this often. */
+/** Minimum interval between requests when the view moves to unloaded data. */
 const ELSEWHERE_MILLIS = 50;
-/** After a refusal. */
+/** Retry delay after an error. */
 const AGAIN_MILLIS = 2000;
-/** Asked for beside what is in view, in shares of it, so that moving shows something. */
+/** Extra range loaded on each side, as a fraction of the visible range, so that panning has data to show. */
 const MARGIN = 0.6;
-/** With less than this left of the margin, more is asked for in good time. */
+/** Prefetch when the remaining margin falls below this fraction of the visible range. */
 const SOON = 0.15;
 
 export class StretchFeed {
@@ -58,17 +60,17 @@ export class StretchFeed {
     this.#host = host;
   }
 
-  /** Of the run that was needed last; null: nothing has come yet. */
+  /** Data for the most recently needed run, or null if none has arrived. */
   get stretch(): LoadedStretch | null {
     return this.#stretch;
   }
 
-  /** Why nothing came, or ''. */
+  /** Error message of the last request, or ''. */
   get error(): string {
     return this.#error;
   }
 
-  /** To be called with each picture: asks where that is due. */
+  /** Call on every paint. Sends a request if one is due. */
   need(need: Need): void {
     if (this.#key !== need.key) {
       this.#key = need.key;
@@ -81,7 +83,7 @@ export class StretchFeed {
     const every = this.#error !== '' ? AGAIN_MILLIS : how === 'elsewhere' ? ELSEWHERE_MILLIS : Math.max(EVERY_MILLIS, REST * this.#took);
     const wait = this.#askedAt + every - this.#host.now();
     if (wait > 0) return this.#wait(wait);
-    // What only goes on waits for its answer; what is elsewhere overtakes it.
+    // A refresh waits for the pending response, but a request for another range supersedes it.
     if (!this.#busy || how === 'elsewhere') void this.#ask(need);
   }
 
@@ -121,14 +123,17 @@ export class StretchFeed {
   }
 }
 
-/** `on`: the run has gone on past what is there. `elsewhere`: something is in view that was not asked for. */
+/**
+ * Decides whether to fetch. `not`: no need. `on`: the run has advanced past the loaded data. `elsewhere`: the view includes a range that
+ * was not requested.
+ */
 export function howUrgent(need: Need, asked: Need | null, stretch: LoadedStretch | null): 'not' | 'on' | 'elsewhere' {
   if (asked === null || (need.heartbeats && !asked.heartbeats)) return 'elsewhere';
   if (need.fast) return 'on';
   const from = Math.max(0, need.from);
   if (from < asked.from) return 'elsewhere';
   if (stretch === null) return need.to > asked.to ? 'elsewhere' : 'not';
-  // What lies beyond the run's end nobody has.
+  // There is nothing to load beyond the end of the run.
   const goesOn = need.tip > stretch.end;
   const { leftOut } = stretch;
   if (leftOut.earlier || leftOut.later) {

@@ -1,4 +1,4 @@
-// What is pointed at or selected in the diagram, in words. A message says itself; an event’s sentence is the engine’s, and is asked for once.
+// Describes the hovered or selected diagram item. Messages are described locally; event descriptions are fetched from the engine.
 import { useEffect, useState } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { engine } from '../../state/engine.ts';
@@ -6,10 +6,10 @@ import type { Hit } from '../../../core/view/space-time/pick.ts';
 import { sayEventBriefly, sayFlight } from '../../../core/view/space-time/text.ts';
 import { termsNow } from '../../kit/InTerms.tsx';
 
-/** A pointer that passes by asks for nothing. */
+/** Debounce delay, so that a passing pointer sends no requests. */
 const REST_MILLIS = 70;
 
-/** The sentence of an event, or '' until it has come. `key`: of which run. */
+/** Fetches an event's description, returning '' until it arrives. `key` identifies the run. */
 export function useSentence(event: EventNumber | null, key: string): string {
   const wanted = event === null ? '' : `${key} ${event}`;
   const [found, setFound] = useState({ of: '', text: '' });
@@ -19,7 +19,7 @@ export function useSentence(event: EventNumber | null, key: string): string {
     const timer = setTimeout(() => {
       engine.request('events', { from: event, count: 1 }).then(
         ([e]) => !stale && e !== undefined && setFound({ of: `${key} ${event}`, text: e.text }),
-        () => undefined, // the brief words stay
+        () => undefined, // keep the brief description
       );
     }, REST_MILLIS);
     return () => {
@@ -30,14 +30,14 @@ export function useSentence(event: EventNumber | null, key: string): string {
   return found.of === wanted ? found.text : '';
 }
 
-/** Until the sentence comes, what the diagram itself knows. */
+/** Describes a diagram item. An event gets a brief local description until `sentence` arrives. */
 export function sayHit(hit: Hit, sentence: string): string {
   if (hit.kind === 'flight') return sayFlight(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;
   return sentence === '' ? sayEventBriefly(hit.event, termsNow()) : sentence;
 }
 
-/** The event whose sentence belongs to it. */
+/** The event number of an event item, otherwise null. */
 export const eventOfHit = (hit: Hit | null): EventNumber | null => (hit?.kind === 'event' ? hit.event.event : null);
 
 export function sameHit(a: Hit | null, b: Hit | null): boolean {
@@ -47,7 +47,7 @@ export function sameHit(a: Hit | null, b: Hit | null): boolean {
   return b.kind === 'node' && a.node === b.node;
 }
 
-/** `c1#7`, or ''. */
+/** The item's command ID, such as `c1#7`, or ''. */
 export function commandOfHit(hit: Hit | null): string {
   if (hit?.kind === 'flight') return hit.flight.command;
   return hit?.kind === 'event' ? (hit.event.command ?? '') : '';

@@ -1,4 +1,4 @@
-// Joins the diagram to the page: the engine it asks, the choices it shows, the canvas it draws on.
+// Connects the space-time diagram to the engine, the UI state and the canvas.
 import { useEffect, useRef, useState, useSyncExternalStore, type RefObject } from 'react';
 import { useChoices, type Choices, type Selection } from '../../state/choices.ts';
 import { engine } from '../../state/engine.ts';
@@ -10,7 +10,6 @@ import { readColours } from './colours.ts';
 import { Diagram, type Going, type Looks } from './diagram.ts';
 import { StretchFeed } from './feed.ts';
 
-/** What React shows of the diagram: rises with every change of it. */
 export interface Joined {
   readonly diagram: Diagram;
   readonly feed: StretchFeed;
@@ -46,7 +45,7 @@ function join(): Joined & { readonly changes: Changes } {
   return { feed, diagram, changes };
 }
 
-/** The diagram; drawn again by React when something of it has changed that stands in words or on buttons. */
+/** Creates the diagram's controller and loader, and re-renders when state shown in text or buttons changes. */
 export function useDiagram(): Joined {
   const [joined] = useState(join);
   const { changes } = joined;
@@ -64,7 +63,7 @@ export function chosenOf(selection: Selection | null, hoverCommand: string): Cho
   };
 }
 
-/** Draws the diagram on the canvas with every animation frame on which something moves or has changed. */
+/** Draws the diagram on every animation frame in which something moved or changed. */
 export function usePainter(
   canvas: RefObject<HTMLCanvasElement | null>,
   box: RefObject<HTMLDivElement | null>,

@@ -1,5 +1,5 @@
-// Moves the view of the diagram by d3-zoom: the wheel zooms about the pointer, with Shift it pans, dragging pans, two fingers do both. Over the
-// names the wheel scrolls the lanes, where they are higher than their box.
+// Pans and zooms the diagram with d3-zoom. The wheel zooms around the pointer, Shift+wheel and dragging pan, and two fingers do both. Over
+// the lane labels, the wheel scrolls the lanes vertically.
 import { useEffect, type RefObject } from 'react';
 import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type D3ZoomEvent } from 'd3-zoom';
@@ -7,7 +7,7 @@ import { useChoices } from '../../state/choices.ts';
 import { MAX_SCALE, MIN_SCALE } from '../../../core/view/space-time/layout.ts';
 import type { Diagram } from './diagram.ts';
 
-/** Pressed and let go within this many px, it is a press and no drag. */
+/** Maximum pointer movement, in px, that counts as a click instead of a drag. */
 const CLICK_PX = 5;
 
 type Target = HTMLDivElement;
@@ -30,7 +30,7 @@ export function usePanZoom(ref: RefObject<Target | null>, diagram: Diagram): voi
       });
     const target = select(element);
     target.call(zoom).on('dblclick.zoom', null).style('touch-action', 'pan-y');
-    // What is moved by anything else (the moment shown, keys, buttons) is where d3-zoom goes on from.
+    // Keep d3-zoom's transform in sync when the playhead, keys or buttons move the view.
     diagram.onMoved = ({ scale, x }) => {
       element.__zoom = zoomIdentity.translate(x + gutter(), 0).scale(scale);
     };
@@ -57,7 +57,7 @@ function wanted(event: MouseEvent | TouchEvent, element: Target, gutter: number)
   return event instanceof WheelEvent ? !pans(event) : !('button' in event) || event.button === 0;
 }
 
-/** The next time that the diagram is opened, it is as close. */
+/** Persists the zoom level for the next time the diagram opens. */
 export function keepScale(scale: number | null): void {
   useChoices.setState({ diagramScale: scale });
 }

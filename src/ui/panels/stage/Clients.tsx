@@ -1,4 +1,4 @@
-// The clients at the stage's edge: each with its command and what has become of it. Those without a place are counted in the last one.
+// Draws the clients at the edge of the stage, each with its command and status. Clients that do not fit are counted in the last box.
 import { groundOf, isAside } from '../../../core/view/flights.ts';
 import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
 import { svgPath } from '../../../core/view/ground.ts';
@@ -16,9 +16,9 @@ export interface ClientsProps {
   readonly layout: StageLayout;
   readonly selected: number | null;
   readonly litCommand: string;
-  /** The message that is pointed at. */
+  /** The hovered or selected message. */
   readonly pointed: FlightFrame | null;
-  /** Time passes: names must not change with it. */
+  /** Keeps accessible names stable during playback by omitting times. */
   readonly brief: boolean;
   readonly scene: Scene;
 }
@@ -101,19 +101,19 @@ function ClientBox({ group, box, unit, small, brief, selected, lit, aside, at, s
   );
 }
 
-/** Mean width of a character, in its height. */
+/** Average character width, in em. */
 const CHARACTER = 0.57;
 
-/** Characters that fit beside the name, before the light or the edge. */
+/** Number of characters that fit between the name and the status light or edge. */
 function operationRoom({ shown, waiting }: ClientGroup, width: number, brief: boolean): number {
   const name = shown.name.split('/')[0]!.length + (waiting > 1 ? ` +${waiting - 1}`.length : 0);
   return Math.floor((width - 0.85 - (brief ? 1.75 : 0.6) - 0.45) / CHARACTER) - name;
 }
 
-/** With fewer characters nothing of an operation is told. */
+/** The operation is omitted if fewer characters than this fit. */
 const LEAST_ROOM = 4;
 
-/** What does not fit is said as in a cell of the log: `x=27…`, never `x=27 i…`. */
+/** Truncates like a log cell: `x=27…`, never `x=27 i…`. */
 function cut(text: string, room: number): string {
   if (text.length <= room) return text;
   if (room < LEAST_ROOM) return '';
@@ -142,7 +142,7 @@ function Rest({ groups, box, unit }: { readonly groups: readonly ClientGroup[]; 
   );
 }
 
-/** A thin line from each client that waits to the node that it asked, on the way that its request took. */
+/** Draws a thin line from each waiting client to the node it contacted, along the request's path. */
 export function Asking({ groups, layout }: Pick<ClientsProps, 'groups' | 'layout'>) {
   const places = clientPlaces(groups);
   return (

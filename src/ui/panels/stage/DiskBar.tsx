@@ -1,4 +1,5 @@
-// A node's disk: what is synced solid, what is only written hatched, and the sync under way growing over it (its width is the painter's).
+// A node's disk as a bar: solid for synced records, hatched for unsynced ones. The painter animates the sync in progress over the hatched
+// part.
 import { diskShares } from '../../../core/view/card.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import { refInto, type Scene } from './scene.ts';

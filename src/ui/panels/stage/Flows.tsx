@@ -1,4 +1,4 @@
-// Messages as flows: at high speed, or where there are very many, each direction of each link shows how many are under way on it now.
+// At high speed or with many messages, the stage shows the number of in-flight messages per link direction instead of each message.
 import { longestDelay } from '../../../core/sim/regions.ts';
 import { FLOW_BEND, flowsOf, flowWidth, groundOf, TOLD_APART } from '../../../core/view/flights.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -8,10 +8,10 @@ import { ballotColour } from '../../../core/view/palette.ts';
 import { boxOf, clientPlaces, type ClientGroup } from '../../../core/view/places.ts';
 import { bent } from '../../../core/view/ways.ts';
 
-/** A message that crosses a link faster than this cannot be followed. */
+/** Shortest wall-clock time across a link at which a viewer can follow a message. */
 const FOLLOWED_MILLIS = 60;
 
-/** Whether the stage shows flows now; a sentence that says why, or ''. */
+/** Explains why the stage shows aggregate flows, or returns '' if it shows individual messages. */
 export function flowsReason(frame: Frame, playing: boolean, speed: number): string {
   const crossing = longestDelay(frame.config) / 1000 / speed;
   if (playing && crossing < FOLLOWED_MILLIS) return 'Lines count messages: too fast to follow one by one';
@@ -24,7 +24,7 @@ export interface FlowsProps {
   readonly groups: readonly ClientGroup[];
   readonly layout: StageLayout;
   readonly unit: number;
-  /** Lines lie under the cards, their counts above. */
+  /** Lines are drawn below the cards, and counts above them. */
   readonly part: 'lines' | 'counts';
 }
 
@@ -58,7 +58,7 @@ interface Line {
   readonly path: Path;
 }
 
-/** A count that would cover a card or a higher count is left out: there the line's width has to do. */
+/** Omits a count that would overlap a card or a larger count. The line width still indicates it. */
 function placeCounts(lines: readonly Line[], layout: StageLayout, unit: number): readonly (Line & Box)[] {
   const placed: (Line & Box)[] = [];
   for (const line of [...lines].sort((a, b) => b.count - a.count)) {

@@ -1,4 +1,4 @@
-// The messages that a node's disk holds back, hanging on its card: they leave when the sync is done. Above what flies, like the tags.
+// Chip below a node's card with the messages that wait for its disk sync. Like the tags, it is drawn above in-flight messages.
 import { HELD_SHOWN, heldAsks, heldShape, heldText } from '../../../core/view/card.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import type { Box } from '../../../core/view/layout.ts';
@@ -9,7 +9,7 @@ export interface HeldChipProps {
   readonly box: Box;
   readonly unit: number;
   readonly words: boolean;
-  /** In units below the card's foot. */
+  /** Distance below the card's bottom edge, in layout units. */
   readonly drop: number;
 }
 

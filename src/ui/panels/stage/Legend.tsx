@@ -1,4 +1,4 @@
-// What the shapes mean, in the stage's head.
+// Legend of message shapes, shown in the stage's header.
 import type { FlightShape } from '../../../core/view/frame.ts';
 import { SHAPE_NAMES, SHAPES, shapeOutline } from '../../../core/view/palette.ts';
 import { InTerms } from '../../kit/InTerms.tsx';

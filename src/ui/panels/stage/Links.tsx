@@ -1,5 +1,5 @@
-// The links between nodes, and a bar across those that are cut: in the middle where both ways are cut, near the receiver, with an arrow, where
-// one way is.
+// Draws the links between nodes. A link cut in both directions has a bar in the middle; a one-way cut has a bar and an arrow near the
+// receiver.
 import type { Address } from '../../../base/units.ts';
 import { barPlace } from '../../../core/view/flights.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -36,7 +36,7 @@ function cutOf(cut: ReadonlySet<string>, a: Address, b: Address): Cut {
 }
 
 interface LinkProps {
-  /** `1-2`, for the menu. */
+  /** Link ID for the context menu, such as `1-2`. */
   readonly name: string;
   readonly from: Box | undefined;
   readonly to: Box | undefined;

@@ -1,4 +1,4 @@
-// The slots around the commit index, as small cells: the same signs as in the log grid, without words. What lies under the checkpoint is one
+// Shows the slots around the commit index as small cells, styled like the log grid but without text. Checkpointed slots merge into one
 // folded shape.
 import type { CellFrame } from '../../../core/view/frame.ts';
 
@@ -10,7 +10,7 @@ export interface MiniLogProps {
 }
 
 const GAP_SHARE = 0.14;
-/** Of the height of the folded shape: where its folds are drawn. */
+/** Positions of the fold lines, as fractions of the shape's height. */
 const FOLDS = [0.36, 0.64] as const;
 
 export function MiniLog({ cells, width, height, litCommand }: MiniLogProps) {
@@ -43,7 +43,7 @@ export function MiniLog({ cells, width, height, litCommand }: MiniLogProps) {
   );
 }
 
-/** How many of the first cells are folded. */
+/** Counts the leading cells that a checkpoint covers. */
 export function foldedSlots(cells: readonly CellFrame[]): number {
   const first = cells.findIndex((c) => c.state !== 'folded');
   return first < 0 ? cells.length : first;

@@ -1,4 +1,4 @@
-// One node on the stage: who it is and what it does, its ballot, a few slots of its log, its disk.
+// A node on the stage: its name, role, ballot, a few log slots and its disk.
 import { termsOf } from '../../../core/sim/terms.ts';
 import { CARD_MEASURES, PAUSED_AT, PAUSED_HEIGHT, roleWords, saysApplied, statusWords, TIMEOUT_HEIGHT } from '../../../core/view/card.ts';
 import type { CellFrame, NodeFrame } from '../../../core/view/frame.ts';
@@ -17,13 +17,13 @@ export interface NodeCardProps {
   readonly detail: CardDetail;
   readonly selected: boolean;
   readonly litCommand: string;
-  /** All its links to other nodes are cut. */
+  /** Whether all links to other nodes are cut. */
   readonly cutOff: boolean;
-  /** It believes that it leads, while a higher ballot does. */
+  /** Whether the node believes it leads although a higher ballot has taken over. */
   readonly deposed: boolean;
-  /** A message of others is pointed at. */
+  /** Dims the card while a message between other nodes is hovered or selected. */
   readonly aside: boolean;
-  /** Time passes: its name must not change with it. */
+  /** Keeps the accessible name stable during playback. */
   readonly brief: boolean;
   readonly scene: Scene;
 }
@@ -132,7 +132,7 @@ function Heading({
   );
 }
 
-/** The ballot that it leads, stands in or has promised, in the colour of its owner. */
+/** The ballot that the node leads, campaigns for or has promised, in its owner's color. */
 function BallotChip({
   node,
   right,
@@ -183,7 +183,7 @@ function Status({ node, width, y, brief, cutOff }: StatusProps) {
   );
 }
 
-/** The time-out of a follower or a candidate, running down on the lower edge. */
+/** Election timeout of a follower or candidate, drawn as a shrinking bar on the bottom edge. */
 function Timeout({
   node,
   box,

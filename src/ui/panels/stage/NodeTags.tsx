@@ -1,4 +1,4 @@
-// The tags on the upper edge of a card: what its disk, its membership, its checkpoint, its processor and its lease have to say now.
+// Status tags on the top edge of a node's card, for its disk, membership, checkpoint, processor and lease.
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import type { Box, CardDetail } from '../../../core/view/layout.ts';
 import { refInto, type Scene } from './scene.ts';
@@ -7,13 +7,13 @@ import { TAG_GAP, TAG_HEIGHT, tagsOf, type Tag } from '../../../core/view/tags.t
 export interface NodeTagsProps {
   readonly node: NodeFrame;
   readonly box: Box;
-  /** The height of the tags' text. */
+  /** Font size of the tags. */
   readonly unit: number;
   readonly detail: CardDetail;
   readonly scene: Scene;
 }
 
-/** In units: from the left edge of the card, and above its upper edge. */
+/** Offsets from the card's left and top edges, in layout units. */
 const LEFT = 0.6;
 const ABOVE = 1;
 
@@ -38,7 +38,7 @@ export function NodeTags({ node, box, unit, detail, scene }: NodeTagsProps) {
   ));
 }
 
-/** How much of the checkpoint is serialised: its width is painted. */
+/** Checkpoint serialization progress. The painter animates its width. */
 function Progress({
   node,
   width,
@@ -68,7 +68,7 @@ interface WordsProps {
   readonly tag: Tag;
   readonly node: number;
   readonly unit: number;
-  /** Its text is the painter's. */
+  /** Whether the painter updates the text instead of React. */
   readonly moves: boolean;
   readonly scene: Scene;
 }

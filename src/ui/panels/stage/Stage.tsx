@@ -1,5 +1,5 @@
-// The stage: the cluster as a ring of nodes, with everything that flies between them. Its head says who leads; sentences beside it say the
-// same to those who do not see it. Acts on nodes and messages are a click, a menu or a key away.
+// The stage draws the cluster as a ring of nodes with the messages between them. Its header names the leader, and a text alternative serves
+// screen readers.
 import { useMemo, useRef } from 'react';
 import { Network } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
@@ -54,7 +54,7 @@ function LeaderNote({ frame }: { readonly frame: Frame }) {
   );
 }
 
-/** The ballot stood in has its owner's colour, as a leader's has. */
+/** A candidate's ballot is shown in its owner's color, like a leader's. */
 function Candidates({ frame }: { readonly frame: Frame }) {
   const sentence = leaderSentence(frame);
   const ballot = frame.nodes.find((n) => n.role === 'candidate' && n.ballot !== null && sentence.includes(n.ballot.text))?.ballot;
@@ -79,7 +79,7 @@ function Waiting() {
   return <EmptyState icon={Network} title="The cluster is starting" text={text} />;
 }
 
-/** The picture alone, as large as there is room. */
+/** The cluster drawing without the panel header, filling the available space. */
 export function StageBody({ frame }: { readonly frame: Frame }) {
   const flows = useRunState((s) => flowsReason(frame, s.playing, s.speed) !== '');
   const ref = useRef<HTMLDivElement>(null);

@@ -1,4 +1,4 @@
-// The picture: links, messages, cards, clients, in one SVG that is as large as its panel. React draws what stands; painters move the rest.
+// One panel-sized SVG with links, messages, node cards and clients. React renders the static parts, and painters animate the rest.
 import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
 import { hoverCommand, select } from '../../state/actions.ts';
 import { useChoices } from '../../state/choices.ts';
@@ -27,7 +27,7 @@ export interface StagePictureProps {
   readonly frame: Frame;
   readonly size: StageSize;
   readonly flows: boolean;
-  /** Absent: the run of the page, in which things can be selected. */
+  /** Defaults to the page's own run, the only source that supports selection. */
   readonly source?: FrameSource;
 }
 
@@ -51,7 +51,7 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
   const pointed = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selectedFlight) ?? null;
   const pointedFlight = pointed?.id ?? null;
   useLayoutEffect(() => {
-    // Which clients there are is all that counts here, not what they do.
+    // Depends only on the set of clients, not on their state.
     const clientIndex = new Map(clientIds === '' ? [] : clientIds.split(',').map((client, i) => [Number(client), i]));
     Object.assign(scene, { layout, clientIndex, version: scene.version + 1 });
     scene.source.invalidate();
@@ -108,7 +108,7 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
       />
       {flows && <Flows frame={frame} groups={groups} layout={layout} unit={unit} part="counts" />}
       <g ref={refLayer(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
-      {/* Above what flies: a message that sets out or arrives must not cover what a tag says. */}
+      {/* Drawn above the messages, so that a departing or arriving message does not cover a tag. */}
       <g className="stage-tags">
         {frame.nodes
           .filter((n) => n.disk.heldCount > 0)
@@ -137,13 +137,13 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
   );
 }
 
-/** After what the painters read of the scene has been laid out. */
+/** Call after the layout effects that update the scene, since the painters read it. */
 function usePainters(scene: Scene, drawn: Frame): void {
   useLayoutEffect(() => {
     const flights = new FlightsPainter();
     return scene.source.onPaint((frame, t) => flights.paint(frame, t, scene));
   }, [scene]);
-  // In very fast play the bars would only flicker: they change together with their cards.
+  // At very high speed the animated bars would flicker, so update them only when their cards render.
   const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= VERY_FAST);
   useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintCards(frame, t, scene))), [scene, veryFast]);
   useLayoutEffect(() => {
@@ -162,7 +162,7 @@ function Defs() {
   );
 }
 
-// One set of handlers for all that stands and flies here: what it was is read from the element.
+// Delegated handlers for the whole stage. The target is identified from the element's data attributes.
 const handlers = {
   onClick(e: MouseEvent) {
     const target = targetOf(meant(e));
@@ -184,7 +184,7 @@ const handlers = {
 
 const pointer = { x: Number.NaN, y: Number.NaN };
 
-/** What flies past under a pointer that rests is not pointed at. */
+/** A message that passes under a stationary pointer does not count as hovered. */
 function point(e: PointerEvent): void {
   const { clientX: x, clientY: y } = e;
   const rests = x === pointer.x && y === pointer.y;
@@ -195,13 +195,13 @@ function point(e: PointerEvent): void {
   else hoverCommand(commandUnder(target), flight);
 }
 
-/** A tag may cover a message that has just set out: where the pointer is on both, the message is meant. */
+/** A tag can cover a departing message. If both are under the pointer, prefer the message. */
 function meant({ target, clientX, clientY }: MouseEvent): EventTarget | null {
   if (!(target instanceof Element) || target.closest('[data-tag-of]') === null) return target;
   return document.elementsFromPoint(clientX, clientY).find((e) => e.closest('[data-flight]') !== null) ?? target;
 }
 
-/** The command of the message or client under the pointer, whose way is then lit everywhere. */
+/** The command of the hovered message or client, which all views then highlight. */
 function commandUnder(target: ReturnType<typeof targetOf>): string {
   const frame = latestFrame();
   if (target === null || frame === null) return '';

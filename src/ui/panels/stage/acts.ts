@@ -1,5 +1,5 @@
-// What can be done to a node, to its disk and to a message, as data: the inspector shows it as buttons, the stage as a menu. What makes no
-// sense now is left out, or greyed with the reason in its sentence.
+// Actions on a node, its disk or a message, as data for the inspector's buttons and the stage's menu. An action that does not apply is
+// omitted, or disabled with a reason.
 import {
   BatteryWarning,
   Copy,
@@ -31,12 +31,11 @@ import type { KeyName } from '../../state/keys.ts';
 export interface Act {
   readonly label: string;
   readonly icon: LucideIcon;
-  /** One sentence: what it does, or why it cannot be done now. */
+  /** One sentence that says what the action does, or why it is disabled. */
   readonly says: string;
   readonly run: () => Promise<void>;
   readonly look?: 'primary' | 'danger';
   readonly keys?: KeyName;
-  /** Greyed. */
   readonly off?: boolean;
 }
 

@@ -1,12 +1,12 @@
-// Paints what moves on the cards: the sync under way, the election time-out, the checkpoint that is serialised, what is left of a lease, and for
-// how long a client has waited. Owns the transform and the opacity of these elements, and the texts that are times; React owns the rest.
+// Animates the cards: sync progress, election timeout, checkpoint progress, remaining lease time and client wait time. The painter owns
+// these elements' transform, opacity and time text; React owns everything else.
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { shareOf } from '../../../core/view/motion.ts';
 import { clientState } from '../../../core/view/stage-text.ts';
 import type { Scene } from './scene.ts';
 import { leaseOf, leaseText } from '../../../core/view/tags.ts';
 
-/** From here on a time-out is about to fire. */
+/** Elapsed fraction above which a timeout is styled as about to fire. */
 const NEARLY = 0.72;
 
 export function paintCards(frame: Frame, t: number, scene: Scene): void {
@@ -35,7 +35,7 @@ function paintTags(n: NodeFrame, t: number, scene: Scene): void {
   const taking = n.checkpoint?.taking ?? null;
   const done = scene.checkpoints.get(n.id);
   if (done !== undefined && taking !== null) {
-    // Serialised, it is written with the next sync: the bar stays full.
+    // Once serialized, the checkpoint waits for the next sync and the bar stays full.
     const share = taking.until === null ? 1 : shareOf(taking.setAt, taking.until, t);
     done.setAttribute('transform', `scale(${share.toFixed(4)} 1)`);
   }

@@ -1,6 +1,5 @@
-// Paints the messages under way: makes, moves and removes their elements inside one group that React leaves to it. One element a message,
-// kept while it flies; position and opacity are functions of (frame, virtual time).
-//   frame source → paint(frame, t) → path from the layout → place on it → labels that avoid one another
+// Animates in-flight messages by creating, moving and removing elements in an SVG group that React does not manage. Each message keeps one
+// element; its position and opacity depend only on the frame and virtual time. Labels are placed last, so that they avoid each other.
 import { FLIGHT_SIZE, groundOf, hangingRects, textUnit, TRANSFER_SIZE } from '../../../core/view/flights.ts';
 import { flightWords } from '../../../core/view/stage-text.ts';
 import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
@@ -13,7 +12,7 @@ import { pathOf } from '../../../core/view/ways.ts';
 import type { Scene } from './scene.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
-/** Half of what can be pressed of a message, in units of small text. */
+/** Radius of a message's hit area, in units of the small font size. */
 const HIT = 1.25;
 
 type Unsaid = Pick<Label, 'x' | 'y' | 'unit'>;
@@ -24,16 +23,16 @@ interface Item {
   readonly way: SVGPathElement;
   readonly body: SVGGElement;
   readonly sign: SVGPathElement;
-  /** What has come over of a checkpoint; null for every other message. */
+  /** Transfer progress indicator of a checkpoint message. Null for other messages. */
   readonly over: SVGRectElement | null;
   readonly ring: SVGCircleElement;
   readonly hit: SVGCircleElement;
   readonly label: SVGTextElement;
   path: Path | null;
   version: number;
-  /** What its attributes were made from, to write them only when they change. */
+  /** Cache key of the current attributes, so that they are written only on change. */
   looks: string;
-  /** What is lost fades, its label with it. */
+  /** Opacity of the message and its label. Lost messages fade out. */
   visibility: string;
   labelAt: string;
 }
@@ -41,7 +40,7 @@ interface Item {
 export class FlightsPainter {
   #items = new Map<number, Item>();
   #layer: SVGGElement | null = null;
-  /** Above every message and its way, so that nothing crosses a word. */
+  /** Label layer, above all messages and paths so that nothing crosses the text. */
   #labels: SVGGElement | null = null;
 
   paint(frame: Frame, t: number, scene: Scene): void {
@@ -63,7 +62,7 @@ export class FlightsPainter {
       this.#label(this.#items.get(key)!, x, y, shown);
   }
 
-  // Another run, or another branch, has other messages under the same numbers.
+  // Other runs and branches reuse the same IDs for different messages.
   #itemOf(f: FlightFrame): Item | undefined {
     const item = this.#items.get(f.id);
     if (item === undefined || sameMessage(item.of, f)) return item;
@@ -82,7 +81,7 @@ export class FlightsPainter {
     layer.replaceChildren();
     ways.replaceChildren();
     this.#labels = make('g', 'stage-flight-labels', layer);
-    // The messages say the same to those who do not see it.
+    // Each message already has an accessible name.
     this.#labels.setAttribute('aria-hidden', 'true');
   }
 
@@ -127,7 +126,7 @@ export class FlightsPainter {
     return item;
   }
 
-  /** Its label, which heartbeats have only while they are pointed at; null: it has no way here. */
+  /** Positions a message and returns its label, or null if it has no path. Heartbeats show their label only while hovered. */
   #place(f: FlightFrame, item: Item, t: number, scene: Scene, labels: Label[], unsaid: Unsaid[]): Label | null {
     const layout = scene.layout!;
     if (item.version !== scene.version) this.#trace(f, item, scene);
@@ -154,7 +153,7 @@ export class FlightsPainter {
     return label;
   }
 
-  // The path and all that depends on the layout alone.
+  // Computes the path and everything else that depends only on the layout.
   #trace(f: FlightFrame, item: Item, scene: Scene): void {
     const layout = scene.layout!;
     const from = boxOf(layout, scene.clientIndex, f.from);
@@ -202,7 +201,7 @@ export class FlightsPainter {
 const sameMessage = (a: FlightFrame, b: FlightFrame): boolean =>
   a === b || (a.sentAt === b.sentAt && a.from === b.from && a.to === b.to && a.type === b.type && a.label === b.label);
 
-/** A square that is full up to the share that has come over. */
+/** Fills a square to the transferred fraction. */
 function fillUp(over: SVGRectElement, unit: number, share: number): void {
   const half = unit * TRANSFER_SIZE * 0.9;
   over.setAttribute('x', String(-half));

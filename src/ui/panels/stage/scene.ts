@@ -1,35 +1,34 @@
-// What React and the painters of the stage share: the layout, the elements that painters move, and what is lit. React fills it, painters read
-// it. Holds no frame: painters get theirs from the frame source.
+// State shared by React and the stage's painters: the layout, the animated elements and the highlights. React writes it and painters read
+// it. Frames come from the frame source instead.
 import type { NodeId } from '../../../base/units.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
 import type { StageLayout } from '../../../core/view/layout.ts';
 
 export interface Scene {
-  /** Whose frames are painted. */
   readonly source: FrameSource;
   layout: StageLayout | null;
-  /** Raised with every change of the layout, so that what was computed from the old one is thrown away. */
+  /** Incremented on every layout change to invalidate cached paths. */
   version: number;
-  /** Messages as flows, not one by one. */
+  /** Draw aggregate flows instead of individual messages. */
   flows: boolean;
-  /** Messages stand at three places on their way. */
+  /** Reduced motion: messages jump between three positions on their path. */
   still: boolean;
   selectedFlight: number | null;
-  /** The one under the pointer, otherwise the one selected: the rest steps back. */
+  /** The hovered message, or else the selected one. Other messages are dimmed. */
   pointedFlight: number | null;
   litCommand: string;
-  /** Nothing shows beforehand that a message will be lost. */
+  /** Do not reveal in advance that a message will be lost. */
   unforeseen: boolean;
-  /** Where each shown session's client stands, by session. */
+  /** Maps each displayed client to the index of its box. */
   clientIndex: ReadonlyMap<number, number>;
   readonly syncs: Map<NodeId, SVGElement>;
   readonly timeouts: Map<NodeId, SVGElement>;
-  /** How much of a checkpoint is serialised, and how long a lease lasts. */
+  /** Elements that show checkpoint progress and remaining lease time. */
   readonly checkpoints: Map<NodeId, SVGElement>;
   readonly leases: Map<NodeId, SVGElement>;
   readonly clientTimes: Map<number, SVGElement>;
   flights: SVGGElement | null;
-  /** Under the cards: a way may pass one, and must not cross its words. */
+  /** Layer for message paths. It is below the cards, so that a path never crosses their text. */
   ways: SVGGElement | null;
 }
 
@@ -55,7 +54,7 @@ export const makeScene = (source: FrameSource): Scene => ({
 
 type Moving = 'syncs' | 'timeouts' | 'checkpoints' | 'leases' | 'clientTimes';
 
-/** A ref for one of the elements that move. What has just come is painted, though nothing else should move any more. */
+/** Creates a ref callback that registers an animated element. Requests a repaint, so that a new element is painted even while paused. */
 export function refInto(scene: Scene, moving: Moving, key: number) {
   const elements: Map<number, SVGElement> = scene[moving];
   return (element: SVGElement | null): void => {
@@ -67,7 +66,7 @@ export function refInto(scene: Scene, moving: Moving, key: number) {
   };
 }
 
-/** A ref for a group that the painter of messages fills. */
+/** Creates a ref callback for an SVG group that the message painter fills. */
 export function refLayer(scene: Scene, layer: 'flights' | 'ways') {
   return (element: SVGGElement | null): void => {
     scene[layer] = element;

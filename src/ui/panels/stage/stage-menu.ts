@@ -1,4 +1,4 @@
-// What can be done with the thing under the pointer, or under the focus: the items of the stage's context menu.
+// Builds the stage's context menu for the item under the pointer or with focus.
 import { Plus, PowerOff, Unlink, Waypoints } from 'lucide-react';
 import { addNode, crash, input, inputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
@@ -13,7 +13,7 @@ export type Target =
   | { readonly kind: 'link'; readonly a: number; readonly b: number }
   | null;
 
-/** What an element of the stage belongs to. */
+/** Finds the node, message, client or link that a DOM element belongs to. */
 export function targetOf(element: EventTarget | null): Target {
   const found =
     element instanceof Element ? element.closest<SVGElement>('[data-card],[data-tag-of],[data-flight],[data-client],[data-link]') : null;
@@ -48,7 +48,7 @@ function itemsFor(target: Target, frame: Frame): readonly MenuItem[] {
   return clusterItems(frame);
 }
 
-/** Where nothing in particular is pressed: what can be done with all of it. */
+/** Cluster-wide actions, shown when no specific item was clicked. */
 const clusterItems = (frame: Frame): readonly MenuItem[] => [
   { heading: 'The cluster' },
   {
@@ -69,7 +69,7 @@ const clusterItems = (frame: Frame): readonly MenuItem[] => [
   },
 ];
 
-// Both ways first; one way is what makes a failure detector and a leader disagree.
+// Lists the two-way cut first. A one-way cut makes a failure detector and a leader disagree.
 function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>

@@ -1,4 +1,3 @@
-// The stage's own arithmetic: labels that avoid one another, clients as groups, when messages become flows.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
@@ -15,7 +14,7 @@ const label = (key: number, x: number, y: number, text = `Accept ${key}`): Label
 const middle = layout.centre;
 
 describe('labels', () => {
-  it('avoid one another and the cards', () => {
+  it('overlap neither each other nor the cards', () => {
     const labels = Array.from({ length: 12 }, (_, i) => label(i, middle.x + (i % 4) * 18, middle.y + Math.floor(i / 4) * 18));
     const shown = placeLabels(labels, layout, []).filter((p) => p.shown);
     expect(shown.length).toBeGreaterThan(2);
@@ -32,7 +31,7 @@ describe('labels', () => {
     expect(placeLabels([label(1, onCard.x, onCard.y)], layout, [])[0]!.shown).toBe(false);
   });
 
-  it('a selected one that has no free place covers as little as it can', () => {
+  it('place a selected label with minimal overlap when no position is free', () => {
     const card = layout.nodes.get(1)!;
     const foot = card.y + card.h / 2;
     const below = { left: 0, right: layout.width, top: foot + 10, bottom: foot + 200 };
@@ -43,7 +42,7 @@ describe('labels', () => {
     expect(placed!.y).toBeLessThan(foot + 20);
   });
 
-  it('a selected one is shown whatever it covers; a repetition gives way to what is new', () => {
+  it('always show the selected label, and prefer new text over repeated text', () => {
     const onCard = layout.nodes.get(1)!;
     const pointed = label(1, onCard.x, onCard.y, 'Promise');
     expect(placeLabels([pointed], layout, [], [], pointed)[0]!.shown).toBe(true);
@@ -53,7 +52,7 @@ describe('labels', () => {
     expect(placed.filter((p) => p.shown).length).toBeLessThanOrEqual(18);
   });
 
-  it('pointing at a message moves no other label', () => {
+  it('stay in place when another message is hovered', () => {
     const many = Array.from({ length: 30 }, (_, i) => label(i, 60 + i * 20, middle.y + (i % 3) * 9));
     const before = placeLabels(many, layout, []);
     for (const pointed of many) {
@@ -80,7 +79,7 @@ describe('clients', () => {
     acknowledged: 0,
   });
 
-  it('are one box each, which shows the session that has waited longest', () => {
+  it('get one box each, showing the session that has waited longest', () => {
     const groups = groupClients([
       client(100, 100_000, 'idle', 0),
       client(100, 100_001, 'waiting', 50),
@@ -93,7 +92,7 @@ describe('clients', () => {
     ]);
   });
 
-  it('without a place of their own stand where the rest are counted', () => {
+  it('map to the overflow box when they do not fit', () => {
     const groups = groupClients(Array.from({ length: 20 }, (_, i) => client(101 + i, (101 + i) * 1000, 'waiting', i)));
     const crowded = layoutStage({ width: 690, height: 510, text: 12 }, [1, 2, 3], 20);
     const places = clientPlaces(groups);
@@ -107,7 +106,7 @@ describe('clients', () => {
 describe('flows', () => {
   const frame = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
 
-  it('take the place of single messages at high speed, or where there are very many; never while it stands still', () => {
+  it('replace individual messages during fast playback or when there are very many', () => {
     expect(flowsReason(frame, true, 0.05)).toBe('');
     expect(flowsReason(frame, true, 10)).toMatch(/^Lines count messages: too fast/);
     expect(flowsReason(frame, false, 10)).toBe('');
@@ -120,15 +119,15 @@ describe('tags on a card', () => {
   const plain = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 9 }, null, '').nodes[0]!;
   const keys = (n: typeof plain, room = 40): string[] => tagsOf(n, 'full', room).map((t) => t.key);
 
-  it('say only what is there', () => {
+  it('appear only for conditions that apply', () => {
     expect(keys(plain)).toEqual([]);
     expect(keys({ ...plain, processor: { busyUntil: 0, waiting: 3 } })).toEqual(['wait']);
-    expect(keys({ ...plain, membership: 'learner' })).toEqual([]); // its heading says so
+    expect(keys({ ...plain, membership: 'learner' })).toEqual([]); // the card heading shows this
     expect(keys({ ...plain, change: 'Drains its window.', queued: 4 })).toEqual(['change', 'queue']);
     expect(tagsOf({ ...plain, membership: 'learner' }, 'medium', 8).map((t) => t.text)).toEqual(['learner']);
   });
 
-  it('give way from the least, where there is little room', () => {
+  it('are shortened, then dropped by priority, when space is short', () => {
     const lease = { what: 'leader', node: 1, until: 148_200 } as const;
     const busy = { ...plain, leases: [lease], disk: { ...plain.disk, battery: 'failed' as const } };
     expect(keys(busy)).toEqual(['battery', 'lease']);

@@ -1,5 +1,5 @@
-// The size of an element in CSS pixels, and the height of small text in it: both change with the window, the panels and presenter mode. There, and
-// on phones and tablets, that text is the least there is.
+// Tracks an element's size and small font size in CSS pixels, which depend on the window, the panels and presenter mode. In presenter mode
+// and on touch screens, that font size is also the minimum.
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { StageSize } from '../../../core/view/layout.ts';
 

@@ -1,4 +1,4 @@
-// On a first visit, one line beside the running cluster: where a beginner starts. Gone once a lesson was begun, or when it is put away.
+// Points first-time visitors to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
 import { GraduationCap, X } from 'lucide-react';
 import { alone } from '../../state/alone.ts';
 import { useGuide } from '../../../features/homework/state/assigned.ts';
@@ -7,12 +7,12 @@ import { bringLesson, useOwnLessons } from '../../../features/lessons/state/own-
 import { Button, IconButton } from '../../kit/Button.tsx';
 import './start.css';
 
-/** The lesson that asks for nothing to be known. */
+/** The lesson with no prerequisites. */
 const FIRST = 'one-log';
 
 export function FirstStep() {
   const wanted = useChoices((c) => !c.knowsStart && c.lesson === '' && Object.keys(c.lessons).length === 0);
-  // A page with a run in it, and an assignment, say by themselves what to do.
+  // A standalone page or an assignment provides its own instructions.
   const guided = useGuide() !== null || alone !== null;
   const loaded = useOwnLessons((own) => own.loaded);
   if (!loaded || !wanted || guided) return null;

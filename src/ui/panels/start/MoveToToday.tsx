@@ -1,4 +1,4 @@
-// A run of an earlier engine: what that means, and the way to today’s.
+// Explains that a run uses a legacy engine, and offers to migrate it to the current engine.
 import { useState } from 'react';
 import { moveToToday } from '../../state/files.ts';
 import { Button } from '../../kit/Button.tsx';

@@ -1,4 +1,5 @@
-// The line under the stage: one sentence on what is seen, and one thing to try. The suggestion can be put away; Panels brings it back.
+// Strip below the stage with a description of the current state and one suggestion. Suggestions can be dismissed, and restored from the
+// Panels menu.
 import { lazy, Suspense, useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
@@ -14,15 +15,15 @@ import './start.css';
 
 const BookmarkCard = lazy(async () => ({ default: (await import('../../../features/bookmarks/ui/BookmarkCard.tsx')).BookmarkCard }));
 
-/** What the bookmark of this moment says, where there is one. */
+/** Shows the bookmark at the playhead, if there is one. */
 export function Bookmarked() {
   const any = useRunState((s) => (s.run?.bookmarks.length ?? 0) > 0);
   const guide = useGuide();
-  // The sheet of an assignment says what its bookmark says, and so do a lecturer's notes.
+  // Assignment sheets and lecture notes already show the bookmark's text.
   return <Suspense fallback={null}>{any && (guide === null || guide === 'lesson') && <BookmarkCard />}</Suspense>;
 }
 
-/** Characters that surely fit beside a suggestion. */
+/** Number of characters that reliably fit on two lines next to a suggestion. */
 const TWO_LINES = 115;
 
 export function NowStrip() {
@@ -40,7 +41,7 @@ export function NowStrip() {
   );
 }
 
-/** Not a live region: the page has one of its own, which speaks at a pace that can be followed. A touch shows the rest where a phone cuts it. */
+/** Not a live region, because the page has its own throttled one. On phones, tapping expands truncated text. */
 function Sentence({ text }: { readonly text: string }) {
   const [whole, setWhole] = useState(false);
   return (
@@ -60,7 +61,7 @@ function Try() {
   const frame = useRunState((s) => s.frame);
   const run = useRunState((s) => s.run);
   const live = useRunState((s) => s.live);
-  // A lesson has suggestions of its own, and an assignment is to be solved without any.
+  // Lessons have their own suggestions, and assignments must be solved without any.
   const guide = useGuide();
   if (guide !== null || !hints || frame === null || run === null) return null;
   const suggestion = suggest(frame, run, live);

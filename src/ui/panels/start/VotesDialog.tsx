@@ -1,4 +1,4 @@
-// A run that begins with a table: what each acceptor has promised and voted for, as exams and incident reports give it.
+// Starts a run from a table of each acceptor's promise and vote, as found in exams and incident reports.
 import { useState } from 'react';
 import { Play } from 'lucide-react';
 import { openScenario } from '../../state/actions.ts';

@@ -1,4 +1,4 @@
-// The ready worlds, by group: each begins where something is about to happen. The one at hand is marked, and says what to try in it.
+// Lists the built-in worlds by group. The open world is marked and shows its suggested experiments.
 import { lazy, Suspense, useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { WORLDS, type ReadyWorld } from '../../../core/scenario/worlds.ts';

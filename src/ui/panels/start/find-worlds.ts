@@ -1,7 +1,6 @@
-// Ready worlds by words and by group.
 import type { ReadyWorld } from '../../../core/scenario/worlds.ts';
 
-/** Those in which every word of the search stands somewhere; all of them for an empty search. */
+/** Filters built-in worlds to those that contain every search word. An empty search matches all. */
 export function findWorlds(worlds: readonly ReadyWorld[], search: string): readonly ReadyWorld[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return worlds.filter((w) => {
@@ -10,7 +9,7 @@ export function findWorlds(worlds: readonly ReadyWorld[], search: string): reado
   });
 }
 
-/** In the order in which they stand, under one heading a group. */
+/** Groups built-in worlds by heading, preserving their order. */
 export function groupWorlds(worlds: readonly ReadyWorld[]): readonly { readonly group: string; readonly worlds: readonly ReadyWorld[] }[] {
   const groups = new Map<string, ReadyWorld[]>();
   for (const world of worlds) {

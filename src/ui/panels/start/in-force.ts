@@ -1,10 +1,10 @@
-// The members in force, for the line under the stage: it is their quorum that counts, not that of all nodes (M1). Pure.
+// The current membership and its quorum. Quorums count members, not all nodes (M1).
 import { quorumIn } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 
 export interface InForce {
   readonly members: readonly NodeFrame[];
-  /** So many of them are needed: to choose an entry, and to elect a leader if there is none (F2). */
+  /** Members needed to choose an entry and, if there is no leader, to elect one (F2). */
   readonly quorum: number;
 }
 

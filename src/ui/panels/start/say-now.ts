@@ -1,5 +1,5 @@
-// One sentence on what is seen now. Standing still, that is the event just executed; while playing, events pass too fast to be read, so it
-// is the state of the cluster, which changes when something worth knowing does.
+// Describes the current frame. While paused, this is the last event. Events pass too fast to read during playback, so the cluster's state
+// is described instead.
 import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
 import { termsOf } from '../../../core/sim/terms.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
@@ -17,7 +17,7 @@ export function sayNow(frame: Frame, playing: boolean): string {
   return termsOf(frame.config)(sayState(frame));
 }
 
-/** A file is not believed: it is executed before it is shown. */
+/** Describes the progress of opening a file. Files are not trusted, so the run is re-executed before it is shown. */
 export const sayOpening = ({ done, total, leftMillis }: Opening): string =>
   `The run is executed again before it is shown: ${formatCount(done)} of ${formatCount(total)} events.${sayLeft(leftMillis)}`;
 
@@ -27,7 +27,7 @@ function sayLeft(millis: number | null): string {
   return seconds < 90 ? ` About ${seconds} seconds are left.` : ` About ${Math.round(seconds / 60)} minutes are left.`;
 }
 
-/** Who leads, or why nobody does; then what is out of the ordinary. */
+/** Names the leader or explains why there is none, then lists any gaps, cut links and down nodes. */
 export function sayState(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = inForce(frame);

@@ -28,12 +28,12 @@ const frame = (more: Partial<Frame> = {}): Frame =>
 const run = (marks: readonly string[] = [], more: Partial<RunFrame> = {}): RunFrame =>
   ({ marks: marks.map((kind) => ({ kind })), readOnly: false, canUndo: false, ...more }) as unknown as RunFrame;
 
-describe('what is seen now', () => {
-  it('is the event while the run stands, and the state while it plays', () => {
+describe('the status description', () => {
+  it('describes the event while paused, and the cluster state while playing', () => {
     expect(sayNow(frame(), false)).toBe('n2 votes.');
     expect(sayNow(frame(), true)).toBe('n1 leads in ballot 1.n1. Each command takes a majority of synced votes.');
   });
-  it('says who is a candidate, and how many promises there are', () => {
+  it('names the candidate and its promise count', () => {
     const nodes = [
       node(1, { status: 'crashed' }),
       node(2, { role: 'candidate', ballot: ballot(2, 2), promises: { from: [2, 4], needed: 3 } }),
@@ -43,7 +43,7 @@ describe('what is seen now', () => {
     ];
     expect(sayNow(frame({ leader: null, nodes }), true)).toBe('n2 asks for promises in ballot 2.n2: 2 of 3. n1 is down.');
   });
-  it('names an election that only a person starts', () => {
+  it('explains an election that only the user can start', () => {
     const asked = { leader: null, config: { ...DEFAULT_CONFIG, election: 'lazy' as const, clients: 0 } };
     expect(sayNow(frame(asked), true)).toBe('Nobody leads: a request will start an election.');
     expect(suggest(frame(asked), run(), true)?.act).toEqual({ kind: 'campaign', node: 1 });
@@ -52,7 +52,7 @@ describe('what is seen now', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3, { status: 'damaged' }), node(4), node(5)];
     expect(sayNow(frame({ leader: null, nodes }), true)).toBe('n1, n2 and n3 are down. 3 of 5 are needed: nothing can be chosen.');
   });
-  it('counts the members in force, not the nodes', () => {
+  it('counts current members instead of all nodes', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3), node(4), node(5)];
     const members = [1, 2, 3];
     expect(sayNow(frame({ leader: null, nodes, members }), true)).toBe('n1 and n2 are down. 2 of 3 are needed: nothing can be chosen.');
@@ -65,8 +65,8 @@ describe('what is seen now', () => {
   });
 });
 
-describe('what to try', () => {
-  it('is a message that waits to be delivered, before all else', () => {
+describe('the suggestion', () => {
+  it('is to deliver a held message before anything else', () => {
     const flights = [
       { id: 4, to: 2, label: 'Promise' },
       { id: 7, to: 3, label: 'Prepare 1.n1', waits: 0 },
@@ -77,44 +77,44 @@ describe('what to try', () => {
     });
   });
   const crashed = [node(1, { status: 'crashed' }), node(2), node(3), node(4), node(5)];
-  it('is to crash the leader, first of all', () => {
+  it('is initially to crash the leader', () => {
     expect(suggest(frame(), run(), true)).toMatchObject({ label: 'Crash the leader', act: { kind: 'crash', node: 1 } });
   });
-  it('is then to see the election, and to bring the node back', () => {
+  it('is then to watch the election, and to restart the node', () => {
     expect(suggest(frame({ leader: null, nodes: crashed }), run(['crash']), true)?.act).toEqual({ kind: 'hurry' });
     const led = frame({ nodes: crashed, leader: { node: 3, ballot: ballot(2, 3) } });
     expect(suggest(led, run(['crash', 'election']), true)?.act).toEqual({ kind: 'restart', node: 1 });
   });
-  it('goes on to what has not been seen', () => {
+  it('moves on to actions that have not been tried', () => {
     expect(suggest(frame(), run(['crash', 'restart']), true)?.act).toEqual({ kind: 'isolate', node: 1 });
     expect(suggest(frame(), run(['crash', 'cut', 'healed']), true)?.act).toEqual({ kind: 'disks' });
     expect(suggest(frame(), run(['crash', 'cut', 'input']), true)?.act).toEqual({ kind: 'command' });
   });
-  it('brings a node back by what keeps it away', () => {
+  it('recovers a node according to why it is down', () => {
     const stopped = (more: Partial<NodeFrame>) => frame({ nodes: [node(1, { role: 'leader' }), node(2), node(3, more), node(4), node(5)] });
     const full = { status: 'damaged', disk: { full: true } as NodeFrame['disk'] } as const;
     expect(suggest(stopped(full), run(), true)).toMatchObject({ label: 'Free n3’s disk', act: { kind: 'free', node: 3 } });
     expect(suggest(stopped({ status: 'damaged' }), run(), true)).toMatchObject({ label: 'Replace n3', act: { kind: 'cluster' } });
     expect(suggest(stopped({ status: 'crashed' }), run(), true)?.act).toEqual({ kind: 'restart', node: 3 });
   });
-  it('mends what is cut before anything else', () => {
+  it('is to heal cut links first', () => {
     expect(suggest(frame({ cuts: [[1, 2]] }), run(['cut']), true)?.act).toEqual({ kind: 'heal' });
   });
-  it('says in the past that a branch would begin, and nothing where nothing can be changed', () => {
+  it('offers to branch in the past, and is absent for a read-only run', () => {
     expect(suggest(frame(), run(['crash']), false)?.label).toBe('Crash the leader here');
     expect(suggest(frame(), run([], { readOnly: true }), true)).toBeNull();
   });
 });
 
-describe('the ready worlds', () => {
+describe('the built-in worlds', () => {
   const world = (title: string, group: string) => ({ id: title, title, group, about: `About ${title}.`, tries: ['Crash n1.'], text: '' });
   const worlds = [world('A slow disk', 'Disks'), world('Duel', 'Leaders'), world('Torn', 'Disks')];
-  it('are found by all of the words, anywhere', () => {
+  it('match when any of their fields contain all search words', () => {
     expect(findWorlds(worlds, '').length).toBe(3);
     expect(findWorlds(worlds, 'disk CRASH').map((w) => w.title)).toEqual(['A slow disk', 'Torn']);
     expect(findWorlds(worlds, 'nothing')).toEqual([]);
   });
-  it('stand by group', () => {
+  it('are grouped', () => {
     expect(groupWorlds(worlds).map((g) => [g.group, g.worlds.length])).toEqual([
       ['Disks', 2],
       ['Leaders', 1],
@@ -123,7 +123,7 @@ describe('the ready worlds', () => {
 });
 
 describe('a table of votes', () => {
-  it('becomes a scenario; a letter alone is a value', () => {
+  it('becomes a scenario, treating a bare letter as a value', () => {
     expect(votesScenario(EXAMPLE).split('\n').slice(3)).toEqual([
       'cluster 5 exact election=lazy',
       'holds n1 promised 3.n1, voted 1 3.n1 v=x',
@@ -134,7 +134,7 @@ describe('a table of votes', () => {
     ]);
     expect(refuseVotes(EXAMPLE)).toBe('');
   });
-  it('that does not fit is refused by its node, or by the rule that it breaks', () => {
+  it('is rejected with the invalid node or the violated rule', () => {
     const with1 = (row: Partial<VotesRow>): readonly VotesRow[] => [{ ...EMPTY_ROW, ...row }, EMPTY_ROW, EMPTY_ROW];
     expect(refuseVotes(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
     expect(refuseVotes(with1({ ballot: '1.n1', value: 'x' }))).toBe(

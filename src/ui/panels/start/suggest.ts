@@ -1,4 +1,4 @@
-// One thing worth trying now, from what is seen and what has been done in the run. Data: the strip turns it into a button.
+// Picks one action worth trying, based on the current frame and the run's history. The status strip renders it as a button.
 import { nameOf, type NodeId } from '../../../base/units.ts';
 import type { KeyName } from '../../state/keys.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
@@ -12,9 +12,9 @@ export type TryAct =
 
 export interface Suggestion {
   readonly act: TryAct;
-  /** On the button. */
+  /** Button text. */
   readonly label: string;
-  /** Why it is worth it, one sentence. */
+  /** One sentence on why the action is worth trying. */
   readonly says: string;
   readonly keys?: KeyName;
 }
@@ -27,14 +27,14 @@ export function suggest(frame: Frame, run: Seen, live: boolean): Suggestion | nu
   return mend(frame) ?? (live ? firstNotDone(frame, run) : inThePast(frame));
 }
 
-/** The run ends at a violation: what is left is to understand it. */
+/** Suggested when the run ends at a violation. */
 const COMPARE: Suggestion = {
   act: { kind: 'checks' },
   label: 'Compare the two facts',
   says: 'Which rule does not hold, at which nodes, and what disagrees.',
 };
 
-/** Something is broken: watch what follows, then mend it. */
+/** If there is a fault, suggests watching its effect and then repairing it. */
 function mend(frame: Frame): Suggestion | null {
   const { members, quorum } = inForce(frame);
   const up = members.filter((n) => n.status === 'up').length;
@@ -45,7 +45,7 @@ function mend(frame: Frame): Suggestion | null {
       label: `Deliver ${waiting.label}`,
       says: `It waits at ${nameOf(waiting.to)}. Messages go in when you say so, in any order.`,
     };
-  // E3, E4: no time-out starts an election there. Whoever has promised the highest ballot begins above all of them.
+  // E3, E4: in these modes no timeout starts an election. The node that promised the highest ballot starts above all others.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)
     .reduce<NodeFrame | undefined>((best, n) => (isAbove(n, best) ? n : best), undefined);
@@ -70,7 +70,7 @@ function mend(frame: Frame): Suggestion | null {
     };
   if (frame.cuts.length > 0)
     return { act: { kind: 'heal' }, label: 'Mend every link', says: 'Watch the side that was cut off catch up.', keys: 'heal' };
-  // Members first: who has been removed is not missed.
+  // Prefer members, since a removed node is not needed.
   const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
   if (out !== undefined) return bringBack(out);
   const paused = frame.nodes.find((n) => n.status === 'paused');
@@ -84,7 +84,7 @@ const isAbove = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined): boolean
   return best === undefined || (a !== null && (b === null || a.round > b.round || (a.round === b.round && a.node > b.node)));
 };
 
-/** What helps depends on why it takes no part. */
+/** Suggests the recovery that fits the reason the node is down. */
 function bringBack({ id, status, disk }: NodeFrame): Suggestion {
   if (disk.full === true)
     return {
@@ -105,7 +105,7 @@ function bringBack({ id, status, disk }: NodeFrame): Suggestion {
   };
 }
 
-/** The whole cluster works: the first thing that this run has not seen yet. */
+/** For a healthy cluster, suggests the first action not yet tried in this run. */
 function firstNotDone(frame: Frame, run: Seen): Suggestion {
   const { leader } = frame;
   const seen = (kind: Seen['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);

@@ -1,8 +1,8 @@
-// A table of promises and votes as a person fills it in, and the scenario that begins with it. Pure.
+// Converts a user-entered table of promises and votes into a scenario.
 import type { Result } from '../../../base/result.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 
-/** What one node holds, as typed. */
+/** One node's promise and vote, as typed by the user. */
 export interface VotesRow {
   readonly promised: string;
   readonly ballot: string;
@@ -11,7 +11,7 @@ export interface VotesRow {
 
 export const EMPTY_ROW: VotesRow = { promised: '', ballot: '', value: '' };
 
-/** From an exam: three of five hold x, and it is not chosen. */
+/** An exam example: three of five nodes hold x, yet x is not chosen. */
 export const EXAMPLE: readonly VotesRow[] = [
   { promised: '3.n1', ballot: '3.n1', value: 'x' },
   { promised: '4.n3', ballot: '', value: '' },
@@ -26,7 +26,7 @@ const HEAD = [
   'try Select a node and start an election there: which votes do its promises report?',
 ];
 
-/** No node elects itself, and no client sends anything: what happens is the person's. */
+/** Builds a scenario with no automatic elections and no client load, so that the user drives everything. */
 export function votesScenario(rows: readonly VotesRow[]): string {
   const held = rows.flatMap((row, i) => {
     const parts = [...(row.promised.trim() === '' ? [] : [`promised ${row.promised.trim()}`]), ...votedWords(row)];
@@ -38,11 +38,11 @@ export function votesScenario(rows: readonly VotesRow[]): string {
 function votedWords({ ballot, value }: VotesRow): readonly string[] {
   const [b, v] = [ballot.trim(), value.trim()];
   if (b === '' && v === '') return [];
-  // A letter alone is the value of one variable, as tables have it.
+  // Such tables use a bare letter for the value of a single variable.
   return [`voted 1 ${b} ${v === '' || v === 'no-op' || v.includes('=') ? v : `v=${v}`}`];
 }
 
-/** Why a run cannot begin with it, in a sentence; or ''. */
+/** Returns an error message if no run can start from the table, otherwise ''. */
 export function refuseVotes(rows: readonly VotesRow[]): string {
   const text = votesScenario(rows);
   const read: Result<unknown> = parseScenario(text);

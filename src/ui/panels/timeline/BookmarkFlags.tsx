@@ -1,4 +1,4 @@
-// Bookmarks on the time track: a line across it and a ribbon below. Pointing at one says its title; pressing it goes there.
+// Bookmarks on the timeline, each a line with a ribbon below. Hovering shows the title, and clicking seeks to it.
 import { formatTime } from '../../../base/units.ts';
 import { goToBookmark } from '../../state/bookmarks.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
@@ -12,7 +12,7 @@ function Flag({ left, bookmarks }: { readonly left: number; readonly bookmarks: 
   const text = bookmarks.map((b) => `${formatTime(b.at)} ms · ${b.title}`).join('; ');
   return (
     <Tooltip text={text}>
-      {/* Out of the tab order: J and ⇧ J walk them, and the drawer lists them. */}
+      {/* Not in the tab order: J and Shift+J step through bookmarks, and the drawer lists them. */}
       <button
         type="button"
         className="bookmark-flag"

@@ -1,5 +1,5 @@
-// The futures that were left: each a bar below the track, from where it leaves to where it ends. Pressing returns to it. Those for which
-// there is no lane are found in the tree of all branches.
+// Draws each other branch as a bar below the track, from its fork point to its tip. Clicking switches to it. Branches without a lane appear
+// only in the branch tree.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useState } from 'react';
@@ -31,7 +31,7 @@ export function Branches({ boxes, readOnly }: { readonly boxes: readonly BranchB
   );
 }
 
-/** `“without the crash” leaves at 412.386 ms and ends at event 1,204.` */
+/** Describes where a branch forks and how many events it has. */
 const sayBranch = ({ branch, leaves }: BranchBox): string =>
   `“${branch.name}” leaves at ${formatTime(leaves)} ms and ends after ${plural(branch.tipEvent, 'event')}.`;
 
@@ -90,7 +90,7 @@ function compareWithShown(branch: BranchFrame): void {
   openDialog('branches');
 }
 
-/** The whole tree, and what can be done with it. */
+/** Button that opens the branch tree. */
 function AllBranches({ count }: { readonly count: number }) {
   return (
     <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">

@@ -1,4 +1,4 @@
-// Where on the run's time the part of the clients' history lies that no order explains, when one was found; the track zooms to it on request.
+// Highlights the time range of a non-linearizable part of the client history, if one was found, and zooms to it on request.
 import { useEffect, useRef } from 'react';
 import { useJudged, windowIn } from '../../state/judged.ts';
 import { useRunState } from '../../state/run-state.ts';

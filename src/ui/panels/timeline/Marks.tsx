@@ -1,4 +1,4 @@
-// The marks above the track. Pointing at one says what happened; pressing it goes there.
+// Event markers above the track. Hovering describes the event, and clicking seeks to it.
 import { formatTime } from '../../../base/units.ts';
 import { seek } from '../../state/actions.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
@@ -22,7 +22,7 @@ function MarkButton({ group }: { readonly group: MarkGroup }) {
   const text = `${formatTime(mark.at)} ms · ${sayMarks(group).join('; ')}`;
   return (
     <Tooltip text={text}>
-      {/* Out of the tab order: the keyboard goes from mark to mark on the track, and the text twin lists them. */}
+      {/* Not in the tab order: the track has keys for stepping between markers, and the text alternative lists them. */}
       <button
         type="button"
         className="mark"

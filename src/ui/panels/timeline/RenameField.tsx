@@ -1,4 +1,4 @@
-// The name of a branch, or of a run, while it is changed: Enter and leaving the field keep it, Escape does not.
+// Inline editor for a branch or run name. Enter or blur commits; Escape cancels.
 import { useState, type KeyboardEvent } from 'react';
 import './timeline.css';
 
@@ -14,7 +14,7 @@ export function RenameField({ name, of = 'branch', onDone }: RenameFieldProps) {
   const [text, setText] = useState(name);
   const done = (): void => onDone(text.trim() === '' || text.trim() === name ? null : text.trim());
   const onKey = (event: KeyboardEvent): void => {
-    // Where it stands in a tree or a dialog, they have keys of their own.
+    // Keep keys from reaching an enclosing tree or dialog, which has its own shortcuts.
     event.stopPropagation();
     if (event.key === 'Enter') done();
     if (event.key === 'Escape') onDone(null);

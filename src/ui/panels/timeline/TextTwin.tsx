@@ -1,4 +1,4 @@
-// The time track in words, for screen readers: who led when, the last marks, the branches.
+// Maximum leaders and markers listed for screen readers.
 import { formatTime } from '../../../base/units.ts';
 import { bookmarksOnWay } from '../../state/bookmarks-on-way.ts';
 import { ballotName } from '../../../core/view/words.ts';
@@ -28,7 +28,7 @@ const sayBookmarks = (run: RunFrame): string =>
     .map((b) => `Bookmark at ${formatTime(b.at)} ms: ${b.title}.`)
     .join(' ');
 
-/** The last leaderSpans, in a sentence each. */
+/** Describes the most recent leadership periods, one sentence each. */
 export function sayLeaderSpans({ leaderSpans }: Pick<RunFrame, 'leaderSpans'>): string {
   if (leaderSpans.length === 0) return 'Nobody has led so far.';
   const said = leaderSpans

@@ -1,4 +1,4 @@
-// Times under the track. A stretch drawn along them with the pointer is zoomed to.
+// Target spacing of the time labels below the track.
 import { useRef } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { formatTick } from '../../../core/view/ticks.ts';
@@ -6,9 +6,9 @@ import { isCovered, type FlagGroup } from './layout.ts';
 import { useBrush } from './use-brush.ts';
 
 const TICK_EVERY_PX = 110;
-/** A label further right than this would be cut. */
+/** A label closer than this to the right edge would be clipped. */
 const LABEL_ROOM_PX = 56;
-/** The buttons of a zoomed view stand there as well. */
+/** Extra room for the zoom buttons in a zoomed view. */
 const BUTTONS_PX = 76;
 
 interface TicksProps {

@@ -1,5 +1,5 @@
-// The time track: who led when, what happened, where we are, and the branches below. Drag or keys scrub; the wheel zooms; marks are pressed.
-// React draws what stands, and no more of it than there are pixels; the playhead is moved by a painter.
+// Timeline of a run: leaders, event markers, the playhead and branches. Dragging or keys scrub, and the wheel zooms. React renders the
+// static parts, limited to what the width can show; a painter moves the playhead.
 import { useEffect, useMemo, useRef } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { bookmarksOnWay } from '../../state/bookmarks-on-way.ts';
@@ -38,10 +38,10 @@ export function Timeline() {
   );
 }
 
-/** Room below the track for so many lanes: by the number of branches, so that the page does not jump while the view moves. */
+/** Number of branch lanes to reserve. Depends only on the branch count, so that the page does not shift while the view moves. */
 const lanesOf = (run: RunFrame): number => Math.min(MAX_LANES, run.branches.filter((b) => !b.current).length);
 
-/** Room for the button to all branches, at the right end of the lanes. */
+/** Width reserved for the "All branches" button at the right end of the lanes. */
 const ALL_BRANCHES_PX = 100;
 
 interface PictureProps {
@@ -49,14 +49,14 @@ interface PictureProps {
   readonly width: number;
   readonly rem: number;
   readonly zoom: Zoom;
-  /** Told where the playhead is: what zooms from outside does so about it. */
+  /** Receives a function that returns the playhead position, which the zoom buttons use as their center. */
   readonly headRef: { current: () => number | undefined };
 }
 
 function Picture({ run, width, rem, zoom, headRef }: PictureProps) {
   const scale = rem / 16;
   const last = run.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt);
-  // Between two events the playhead is already on its way to the next; where none is due, time has passed after the last.
+  // Between events the playhead is already moving toward the next one. If no event is due, time may have passed since the last.
   const end = useRunState((s) => trackEnd(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
   const whole = useMemo(() => scaleLinear([0, end], [0, width]), [end, width]);
   const x = useMemo(() => zoom.transform.rescaleX(whole), [zoom.transform, whole]);
@@ -80,7 +80,7 @@ function Picture({ run, width, rem, zoom, headRef }: PictureProps) {
   );
 }
 
-/** While playing in a zoomed view, the view turns its page when the playhead leaves it. */
+/** During playback in a zoomed view, scrolls by a page when the playhead leaves the view. */
 function useFollow(reveal: (from: number) => void, x: (at: number) => number, width: number): void {
   const at = useRunState((s) => (s.playing ? (s.frame?.at ?? null) : null));
   useEffect(() => {

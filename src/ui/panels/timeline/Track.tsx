@@ -1,4 +1,4 @@
-// The track itself: coloured by who led, with the playhead on it. A slider to the keyboard and to screen readers.
+// The timeline's track, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
@@ -16,7 +16,7 @@ interface TrackProps {
   readonly x: Scale;
   readonly width: number;
   readonly leaderSpans: readonly LeaderBox[];
-  /** Where the branch ends so far. */
+  /** X coordinate of the branch's tip. */
   readonly tipX: number;
   readonly zoom: Zoom;
 }
@@ -41,7 +41,7 @@ export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
       {...scrub}
       onKeyDown={(event) => onKey(event, zoom, x, width)}
     >
-      {/* Its width, and that of the leaderSpan that goes on, are the painter's: they grow with the playhead. */}
+      {/* The painter sets the width of this element and of the ongoing leader span, since they grow with the playhead. */}
       <div className="track-ground" />
       {leaderSpans.map((r) => (
         <div
@@ -59,7 +59,7 @@ export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
       <div className="track-head">
         <span className="track-knob" />
       </div>
-      {/* Written by the pointer's handler alone. */}
+      {/* Updated only by the pointer handler. */}
       <div ref={pointed} className="track-pointed mono" aria-hidden />
       <span id="track-keys" className="unseen">
         Arrows step one event, Page Up and Page Down go from mark to mark, Home and End to the start and to now. Plus and minus zoom, 0
@@ -69,7 +69,7 @@ export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
   );
 }
 
-/** While the run plays they stand still: a screen reader would say every change. */
+/** ARIA values are frozen during playback, because a screen reader would announce every change. */
 function useSliderValues() {
   const now = useRunState(({ playing, frame, run }) => (playing ? '' : [frame?.event ?? 0, run?.tipEvent ?? 0, frame?.at ?? 0].join(' ')));
   const [told, setTold] = useState('0 0 0');
@@ -84,7 +84,7 @@ function useSliderValues() {
   };
 }
 
-/** Moves the playhead, what grows with it, and the veil over the future, outside React. */
+/** Updates the playhead, the elements that grow with it and the overlay on future events, outside React. */
 function usePlayhead(slider: { readonly current: HTMLDivElement | null }, x: Scale, width: number, end: number): void {
   useLayoutEffect(
     () =>
@@ -105,14 +105,14 @@ function usePlayhead(slider: { readonly current: HTMLDivElement | null }, x: Sca
 
 type Painted = 'transform' | 'visibility' | 'width' | 'right';
 
-// What is as it was is not written: the page need not be laid out again for it.
+// Skips unchanged values to avoid a reflow.
 function paint(track: HTMLElement, part: string, style: Partial<Record<Painted, string>>): void {
   const of = track.querySelector<HTMLElement>(part)?.style;
   if (of === undefined) return;
   for (const [name, value] of Object.entries(style) as [Painted, string][]) if (of[name] !== value) of[name] = value;
 }
 
-/** Press or drag: the playhead goes where the pointer is; the newest place wins. Pointing alone shows the time there. */
+/** Clicking or dragging seeks to the pointer, and the latest position wins. Hovering shows the time. */
 function useScrub(
   slider: { readonly current: HTMLDivElement | null },
   pointed: { readonly current: HTMLDivElement | null },
@@ -157,13 +157,13 @@ function onKey(event: KeyboardEvent, zoom: Zoom, x: Scale, width: number): void 
   act();
 }
 
-/** Where the playhead is, in pixels; undefined where it is not in view. */
+/** X coordinate of the playhead, or undefined if it is out of view. */
 export function headWithin(x: Scale, width: number): number | undefined {
   const head = x(virtualNow());
   return head >= 0 && head <= width ? head : undefined;
 }
 
-/** About the playhead where it is in view. */
+/** Zooms around the playhead if it is visible. */
 function zoomAct(key: string, zoom: Zoom, x: Scale, width: number): (() => void) | undefined {
   const about = headWithin(x, width);
   if (key === '+' || key === '=') return () => zoom.by(ZOOM_STEP, about);
@@ -182,7 +182,7 @@ const KEY_ACTS: Readonly<Record<string, () => void>> = {
   End: () => void toTip(),
 };
 
-/** To the next mark, or the one before. */
+/** Seeks to the next or previous marker. */
 function toMark(direction: 1 | -1): void {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;

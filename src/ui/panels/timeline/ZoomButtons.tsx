@@ -1,11 +1,11 @@
-// Closer, farther, and back to the whole run: what the wheel does, for those who have none.
+// Timeline zoom buttons, for users without a mouse wheel.
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import { IconButton } from '../../kit/Button.tsx';
 import { ZOOM_STEP, type Zoom } from './use-zoom.ts';
 
 interface ZoomButtonsProps {
   readonly zoom: Zoom;
-  /** Where the playhead is, in pixels; undefined: not in view. */
+  /** Returns the playhead's x coordinate, or undefined if it is out of view. */
   readonly head: () => number | undefined;
 }
 

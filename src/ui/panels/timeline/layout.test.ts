@@ -5,7 +5,7 @@ import { formatTick } from '../../../core/view/ticks.ts';
 import { layoutBranches, layoutMarks, layoutLeaderSpans, leavesAt, sayMarks, trackEnd } from './layout.ts';
 import { sayLeaderSpans } from './TextTwin.tsx';
 
-/** 1 px a millisecond. */
+/** 1 px per millisecond. */
 const x = (at: number): number => at / 1000;
 const WIDTH = 1000;
 
@@ -19,16 +19,16 @@ describe('the end of the track', () => {
   });
 });
 
-describe('leaderSpans', () => {
+describe('leader spans', () => {
   const leaderSpan = (from: number, to: number | null, node = 1): LeaderSpan => ({ from, to, node, ballot: `1.n${node}` });
-  it('stand where they were, the last up to the tip', () => {
+  it('are placed at their times, with the last ending at the tip', () => {
     const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH);
     expect(boxes.map((b) => [b.x, b.width, b.label])).toEqual([
       [100, 300, 'n1 leads 1.n1'],
       [500, 120, 'n3 leads 1.n3'],
     ]);
   });
-  it('say less where there is less room, and are left out where there is none', () => {
+  it('get shorter labels when narrow, and are omitted below one pixel', () => {
     const labels = layoutLeaderSpans(
       [leaderSpan(0, 40_000), leaderSpan(50_000, 60_000), leaderSpan(70_000, 70_500)],
       900_000,
@@ -37,14 +37,14 @@ describe('leaderSpans', () => {
     ).map((b) => b.label);
     expect(labels).toEqual(['n1', '']);
   });
-  it('are cut at the edges of the view', () => {
+  it('are clipped to the view', () => {
     const zoomed = (at: number): number => at / 100 - 2000;
     expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH)).toMatchObject([{ x: 0, width: 1000 }]);
     expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH)).toEqual([]);
   });
 });
 
-describe('marks', () => {
+describe('markers', () => {
   const mark = (at: number, kind: TimelineMark['kind'], event = at): TimelineMark => ({
     at,
     event,
@@ -52,14 +52,14 @@ describe('marks', () => {
     actor: 1,
     text: `${kind} at ${at}.`,
   });
-  it('that would cover one another stand as one, under the sign of the most important', () => {
+  it('merge when they overlap, showing the most important one', () => {
     const groups = layoutMarks([mark(100_000, 'lost'), mark(104_000, 'crash'), mark(200_000, 'election')], x, WIDTH);
     expect(groups.map((g) => [g.x, g.mark.kind, g.marks.length])).toEqual([
       [104, 'crash', 2],
       [200, 'election', 1],
     ]);
   });
-  it('never number more than the pixels have room for', () => {
+  it('are limited to the number that fit the width', () => {
     const crowd = Array.from({ length: 20_000 }, (_, i) => mark(i * 50, 'lost'));
     const groups = layoutMarks(crowd, x, WIDTH);
     expect(groups.length).toBeLessThanOrEqual(WIDTH / 17);
@@ -86,7 +86,7 @@ describe('branches', () => {
     tipAt,
     current,
   });
-  it('stand in lanes in which bar and name keep clear of the next', () => {
+  it('are assigned to lanes so that bars and names do not overlap', () => {
     const boxes = layoutBranches(
       [branch(0, 0, 900_000, true), branch(1, 100_000, 300_000), branch(2, 200_000, 700_000), branch(3, 500_000, 600_000)],
       x,
@@ -98,7 +98,7 @@ describe('branches', () => {
       [3, 500, 100, 0],
     ]);
   });
-  it('begin where they part from the one shown, whichever of the two left the other', () => {
+  it('start where they diverge from the current branch, whichever forked from the other', () => {
     const all = [
       { ...branch(0, 0, 900_000), parent: null },
       { ...branch(1, 200_000, 600_000, true), parent: 0 },
@@ -119,15 +119,15 @@ describe('branches', () => {
   });
 });
 
-describe('words of the track', () => {
-  it('write ticks in the unit of their distance', () => {
+describe('timeline text', () => {
+  it('formats ticks in a unit that suits their spacing', () => {
     expect(formatTick(0, 50_000)).toBe('0');
     expect(formatTick(150_000, 50_000)).toBe('150 ms');
     expect(formatTick(1_500_000, 500_000)).toBe('1.5 s');
     expect(formatTick(12_000_000, 2_000_000)).toBe('12 s');
     expect(formatTick(1_250, 50)).toBe('1.250 ms');
   });
-  it('say who led', () => {
+  it('describes the leaders', () => {
     expect(sayLeaderSpans({ leaderSpans: [] })).toBe('Nobody has led so far.');
     expect(sayLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] })).toBe(
       'n3 led in ballot 1.n3 from 1.000 ms and still leads.',

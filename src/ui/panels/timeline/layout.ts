@@ -1,4 +1,4 @@
-// Where things stand on the time track, as plain numbers: stretches by who led, marks that avoid one another, branches in lanes.
+// Pure timeline layout: leader spans, non-overlapping markers and branch lanes.
 import type { Micros } from '../../../base/units.ts';
 import type { TimelineMark } from '../../../core/narration/described.ts';
 import { ballotName } from '../../../core/view/words.ts';
@@ -7,7 +7,7 @@ import { MARK_KINDS } from '../../../core/view/mark-signs.ts';
 
 export type X = (at: Micros) => number;
 
-/** The end of the track: the tip with room to grow, in steps, so that the picture does not creep while playing. */
+/** The track's end is rounded up to one of these steps, so that the scale does not creep during playback. */
 const NICE = [1, 1.25, 1.6, 2, 2.5, 3.2, 4, 5, 6.4, 8, 10] as const;
 const SHORTEST_TRACK: Micros = 500_000;
 
@@ -19,12 +19,12 @@ export function trackEnd(tip: Micros): Micros {
 
 export interface LeaderBox {
   readonly from: Micros;
-  /** It goes on: it ends where the run does. */
+  /** Whether the leadership is ongoing, and so extends to the end of the run. */
   readonly open: boolean;
   readonly x: number;
   readonly width: number;
   readonly node: number;
-  /** '' where there is no room for it. */
+  /** '' if no label fits. */
   readonly label: string;
   readonly title: string;
 }
@@ -32,7 +32,7 @@ export interface LeaderBox {
 const LABEL_LONG_PX = 96;
 const LABEL_SHORT_PX = 24;
 
-/** Stretches within [0, width]; those too narrow to see are left to their neighbours. */
+/** Lays out leadership periods, clipped to [0, width]. Finished periods narrower than a pixel are omitted. */
 export function layoutLeaderSpans(leaderSpans: readonly LeaderSpan[], tip: Micros, x: X, width: number): readonly LeaderBox[] {
   const boxes: LeaderBox[] = [];
   for (const { from, to, node, ballot } of leaderSpans) {
@@ -48,7 +48,7 @@ export function layoutLeaderSpans(leaderSpans: readonly LeaderSpan[], tip: Micro
 
 export interface MarkGroup {
   readonly x: number;
-  /** The most important of them. */
+  /** The most important marker, which represents the group. */
   readonly mark: TimelineMark;
   readonly marks: readonly TimelineMark[];
 }
@@ -56,7 +56,7 @@ export interface MarkGroup {
 const MARK_GAP_PX = 17;
 const COUNTED_GAP_PX = 40;
 
-/** Marks by place; those that would cover one another stand as one, with their number. */
+/** Positions markers, merging those that would overlap into one group. */
 export function layoutMarks(marks: readonly TimelineMark[], x: X, width: number, scale = 1): readonly MarkGroup[] {
   const groups: { x: number; mark: TimelineMark; marks: TimelineMark[] }[] = [];
   for (const mark of marks) {
@@ -67,7 +67,7 @@ export function layoutMarks(marks: readonly TimelineMark[], x: X, width: number,
     if (last === undefined || at - last.x >= gap) groups.push({ x: at, mark, marks: [mark] });
     else {
       last.marks.push(mark);
-      // A group stands where the mark is that it shows.
+      // A group is positioned at the marker that represents it.
       if (rank(mark) < rank(last.mark)) Object.assign(last, { x: at, mark });
     }
   }
@@ -83,7 +83,7 @@ export interface FlagGroup {
 
 const FLAG_GAP_PX = 11;
 
-/** Bookmarks by place; those that would cover one another stand as one. */
+/** Positions bookmarks, merging those that would overlap into one group. */
 export function layoutFlags(bookmarks: readonly BookmarkFrame[], x: X, width: number, scale = 1): readonly FlagGroup[] {
   const groups: { x: number; bookmarks: BookmarkFrame[] }[] = [];
   for (const b of bookmarks) {
@@ -96,12 +96,12 @@ export function layoutFlags(bookmarks: readonly BookmarkFrame[], x: X, width: nu
   return groups;
 }
 
-/** Whether a flag hangs over the words of a time that stands at `left`. */
+/** Whether a bookmark flag overlaps the time label at `left`. */
 export const isCovered = (left: number, flags: readonly FlagGroup[], scale: number): boolean =>
   flags.some((f) => f.x > left - 3 * scale && f.x < left + TIME_PX * scale);
 const TIME_PX = 52;
 
-/** What a group of marks says: one sentence, or the first few and how many more. */
+/** The texts of a group's first few markers, plus a count of the rest. */
 export function sayMarks(group: MarkGroup): readonly string[] {
   const SHOWN = 5;
   const texts = group.marks.slice(0, SHOWN).map((m) => m.text);
@@ -116,25 +116,25 @@ export interface BranchBox {
   readonly lane: number;
 }
 
-/** Lanes that are drawn; what would stand in a further one is listed. */
+/** Maximum branch lanes drawn. Further branches appear only in the branch list. */
 export const MAX_LANES = 3;
 const BRANCH_LABEL_PX = 150;
 const BRANCH_MIN_PX = 14;
 const BRANCH_GAP_PX = 12;
 
-/** When the branch and the one shown part: before that they are the same run. */
+/** The time at which a branch diverges from the current branch. */
 export function leavesAt(branches: readonly BranchFrame[], branch: BranchFrame): Micros {
   const current = branches.find((b) => b.current);
   if (current === undefined) return branch.forkAt;
   const theirs = lineOf(branches, branch);
   const ours = lineOf(branches, current);
   const common = theirs.findLastIndex((b, i) => b.id === ours[i]?.id);
-  // On each side, the fork away from the last ancestor that both have; where one is that ancestor, only the other leaves.
+  // Take each side's fork from the last common ancestor. If one branch is that ancestor, only the other has a fork.
   const forks = [theirs[common + 1], ours[common + 1]].filter((b) => b !== undefined).map((b) => b.forkAt);
   return forks.length === 0 ? branch.forkAt : Math.min(...forks);
 }
 
-/** The branch with its ancestors, the first branch first. */
+/** A branch and its ancestors, root first. */
 function lineOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly BranchFrame[] {
   const line = [branch];
   while (line.length <= branches.length) {
@@ -145,7 +145,7 @@ function lineOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly
   return line;
 }
 
-/** Every branch but the one shown, in lanes in which no two stand on one another. Bars begin where the branch leaves the one shown. */
+/** Assigns all branches except the current one to non-overlapping lanes. Each bar starts where it diverges from the current branch. */
 export function layoutBranches(branches: readonly BranchFrame[], x: X, width: number, scale = 1): readonly BranchBox[] {
   const laneEnds: number[] = [];
   const boxes: BranchBox[] = [];
@@ -154,7 +154,7 @@ export function layoutBranches(branches: readonly BranchFrame[], x: X, width: nu
   for (const { branch, leaves } of others.sort((a, b) => a.leaves - b.leaves || a.branch.id - b.branch.id)) {
     const left = Math.min(Math.max(0, x(leaves)), Math.max(0, width - room));
     const least = left + BRANCH_MIN_PX * scale;
-    // The name follows the bar: a long bar leaves room for it.
+    // The name follows the bar, so shorten a long bar to leave room for it.
     const right = Math.max(least, Math.min(Math.max(least, width - room), x(branch.tipAt)));
     const free = laneEnds.findIndex((end) => end <= left);
     const lane = free === -1 ? laneEnds.length : free;

@@ -1,4 +1,4 @@
-// The signs on the time track, as small pictures, and in words for its legend.
+// Timeline marker icons and their legend text.
 import { MARK_KINDS, MARK_SIGNS, type MarkKind } from '../../../core/view/mark-signs.ts';
 import { hueOf } from '../../kit/format.ts';
 
@@ -9,7 +9,7 @@ export function MarkShape({ kind, node }: { readonly kind: MarkKind; readonly no
   const paint = colour !== null ? `var(--${colour})` : node >= 1 && node < 100 ? hueOf(node) : 'var(--ink-2)';
   return (
     <svg className="mark-shape" viewBox="0 0 14 14" aria-hidden>
-      {/* Keeps the playhead, which may stand just there, off the sign. */}
+      {/* A backing shape keeps the playhead from running through the icon. */}
       <path className="mark-ground" d={d} />
       <path d={d} fill={filled ? paint : 'none'} stroke={paint} strokeWidth={filled ? 1 : 2} strokeLinecap="round" strokeLinejoin="round" />
     </svg>

@@ -1,12 +1,12 @@
-// A stretch drawn with the pointer along the times (d3-brush): when it is let go, the view zooms to it.
+// Lets the user drag a range along the time axis with d3-brush, and zooms to it on release.
 import { useEffect, useRef, type RefObject } from 'react';
 import { brushX } from 'd3-brush';
 import { select } from 'd3-selection';
 
-/** Shorter than this is a press, not a stretch. */
+/** A shorter drag counts as a click. */
 const LEAST_PX = 6;
 
-/** `to(left, right)`: the stretch in pixels. What is inside the element belongs to d3. */
+/** Calls `to(left, right)` with the selected range in pixels. d3 owns the element's children. */
 export function useBrush(
   ref: RefObject<SVGGElement | null>,
   width: number,

@@ -1,23 +1,23 @@
-// Zoom and pan of the time track by d3-zoom: the wheel zooms about the pointer, with Shift it pans, two fingers do both. Dragging with one
-// is left to the playhead.
+// Zooms and pans the timeline with d3-zoom. The wheel zooms around the pointer, Shift+wheel pans, and two fingers do both. Single-pointer
+// drags are left to the playhead.
 import { useCallback, useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type ZoomBehavior, type ZoomTransform } from 'd3-zoom';
 
 const MAX_ZOOM = 4000;
 export const ZOOM_STEP = 2;
-/** Where the playhead stands after the view turned its page. */
+/** Position of the playhead after the view scrolls to reveal it, as a fraction of the width. */
 const TURNED_TO = 0.15;
 
 export interface Zoom {
   readonly transform: ZoomTransform;
   readonly zoomed: boolean;
   readonly reset: () => void;
-  /** By a factor, about a place, or about the middle. */
+  /** Zooms by a factor around an x coordinate, which defaults to the middle. */
   readonly by: (factor: number, about?: number) => void;
-  /** To a stretch of what is in view, in pixels. */
+  /** Zooms to a pixel range of the current view. */
   readonly to: (left: number, right: number) => void;
-  /** Brings what stands at `x` into view. */
+  /** Scrolls the x coordinate into view. */
   readonly reveal: (x: number) => void;
 }
 
@@ -42,7 +42,7 @@ export function useZoom(ref: RefObject<HTMLDivElement | null>, width: number): Z
       .on('zoom', (event: { transform: ZoomTransform }) => setTransform(event.transform));
     const target = select(element);
     target.call(zoom).on('dblclick.zoom', null);
-    // What was in view stays in view when the page takes another size.
+    // Keep the same time range visible after a resize.
     const { k, x } = element.__zoom;
     if (k > 1) zoom.transform(target, zoomIdentity.translate((x * width) / lastWidth.current, 0).scale(k));
     lastWidth.current = width;
@@ -92,7 +92,7 @@ const isTwoFingers = (event: Event): boolean => 'touches' in event && (event as 
 
 declare global {
   interface HTMLDivElement {
-    /** Kept by d3-zoom on the element that it is called on. */
+    /** Current transform, stored on the element by d3-zoom. */
     __zoom: ZoomTransform;
   }
 }

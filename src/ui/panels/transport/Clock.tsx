@@ -1,4 +1,4 @@
-// Where the playhead is: virtual time, written by a painter, and how many events have been.
+// Shows the playhead's virtual time, updated by a painter, and its event number.
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useLayoutEffect, useRef } from 'react';
@@ -34,6 +34,6 @@ function VirtualTime() {
       }),
     [],
   );
-  // Filled by the painter alone: React never writes here.
+  // Only the painter writes this element's text, never React.
   return <span ref={ref} data-testid="time" />;
 }

@@ -1,4 +1,4 @@
-// Now or the past. In the past: the way back to now, and what acting would do.
+// Shows whether the playhead is at the branch's tip. In the past, it warns that an action would fork and offers to return to the tip.
 import { CornerUpRight, GitBranch } from 'lucide-react';
 import { toTip } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';

@@ -1,4 +1,4 @@
-// How fast virtual time runs: 1/100 to 100 times, by factors, so that the middle is real time.
+// Playback speed controls. The scale is logarithmic from 1/100 to 100, with real time in the middle.
 import { lazy } from 'react';
 import { MAX_SPEED, MIN_SPEED, setSpeed } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -9,7 +9,7 @@ import { formatSpeed } from '../../kit/format.ts';
 // The slider library is large, so the page is drawn before it loads.
 const SpeedTrack = lazy(async () => ({ default: (await import('./SpeedTrack.tsx')).SpeedTrack }));
 
-/** Speeds that a person would name; the slider and the keys [ and ] hold to them. */
+/** Round speed values that the slider and the [ and ] keys snap to. */
 export const SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
 
 export function nearestSpeed(speed: number): number {
@@ -17,18 +17,18 @@ export function nearestSpeed(speed: number): number {
   return SPEEDS.reduce((best, _, i) => (far(i) < far(best) ? i : best), 0);
 }
 
-/** One step faster (1) or slower (−1). */
+/** The next faster (1) or slower (-1) speed. */
 export function nextSpeed(speed: number, direction: 1 | -1): number {
   const at = Math.min(SPEEDS.length - 1, Math.max(0, nearestSpeed(speed) + direction));
   return Math.min(MAX_SPEED, Math.max(MIN_SPEED, SPEEDS[at]!));
 }
 
-/** Of the cluster’s time, what a second on the clock on the wall shows. */
+/** Formats the virtual time that passes in one second of wall-clock time. */
 const inASecond = (speed: number): string => (speed >= 1 ? `${speed} s` : `${Math.round(speed * 1000)} ms`);
 
 export const describeSpeed = (speed: number): string => `One second shows ${inASecond(speed)} of the cluster’s time.`;
 
-/** What is reached of the chosen speed where this machine is too slow for it. */
+/** Reports the actual speed when the machine cannot reach the selected one. */
 const sayReached = (trueSpeed: number, speed: number): string =>
   `This machine is too busy for ${formatSpeed(speed)}: it reaches ${formatSpeed(trueSpeed)}.`;
 

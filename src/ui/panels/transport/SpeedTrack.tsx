@@ -1,4 +1,3 @@
-// The track and thumb of the speed slider.
 import { Slider as Radix } from 'radix-ui';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import '../../kit/slider.css';

@@ -1,4 +1,4 @@
-// The bar that commands time: back, play, steps, hurry, speed; where we are, and whether it is now.
+// Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
 import { ChevronsRight, GitCompareArrows, Goal, Maximize2, Pause, Play, SkipBack, StepBack, Undo2 } from 'lucide-react';
 import { hurry, seek, step, stepBack, togglePlay, undo } from '../../state/actions.ts';
 import { openDialog, setEmbed } from '../../state/choices.ts';

@@ -1,5 +1,5 @@
-// Go on until something happens: what is waited for is chosen, or written as a condition of the scenario language; then one goes there at once, or
-// watches it come at the speed that is set.
+// Runs until a condition holds, either a preset or one written in the scenario language. The user can jump there or watch at the current
+// speed.
 import { useState } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { closeDialog } from '../../state/choices.ts';

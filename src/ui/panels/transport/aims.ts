@@ -1,4 +1,4 @@
-// What one can go on until, by name, as a condition of the scenario language. Pure.
+// Preset targets of the "Go on until" dialog, and their conditions in the scenario language.
 import type { Slot } from '../../../base/units.ts';
 
 export const AIMS = [
@@ -20,7 +20,7 @@ export type AimName = (typeof AIMS)[number]['name'];
 interface Told {
   /** The first slot that is not known to be chosen. */
   readonly next: Slot;
-  /** As typed. */
+  /** The slot number as typed by the user. */
   readonly slot: string;
   readonly text: string;
 }

@@ -1,4 +1,4 @@
-// What a client was told is safe, though nobody who is up knows that it is chosen.
+// Teaches that an acknowledged command survives even if no running node knows that it is chosen.
 export const answeredAndDead = `
 title Answered, and nobody knows
 about The leader answered its client and crashed at once. No other node knows that the command is chosen.

@@ -1,4 +1,4 @@
-// Quorums: two of five can do nothing, three can.
+// Teaches that a cluster of five needs three nodes to choose a command.
 export const bareMajority = `
 title One node is missing
 about Three of five nodes are down, and a command waits. Have it chosen.

@@ -1,4 +1,4 @@
-// Single-decree Paxos by hand: the student is the network.
+// Single-decree Paxos in which the student delivers every message manually.
 export const byHandAssignment = `
 title You are the network
 about No message arrives by itself. Deliver the messages that are needed until a command is chosen.

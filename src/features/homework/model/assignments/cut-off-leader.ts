@@ -1,4 +1,4 @@
-// A partition does not stop the majority.
+// Teaches that the majority side of a partition can make progress.
 export const cutOffLeader = `
 title The leader is cut off
 about n1 leads and reaches only n2. Make the cluster work again without mending the network.

@@ -1,4 +1,4 @@
-// With rule D8 off, a node that has lost its disk votes again: it has forgotten what it promised.
+// With rule D8 disabled, a node that lost its disk votes again and breaks its earlier promises.
 export const emptyDisk = `
 title An empty disk votes
 about In this cluster, a node that has lost its disk may vote again. Show what goes wrong.

@@ -1,4 +1,4 @@
-// The first steps: who leads is decided by promises, not by anybody’s rank.
+// Introductory assignment: a quorum of promises determines the leader.
 export const firstLeader = `
 title Make n3 the leader
 about For a first try: crash a node, start an election, and see who leads.

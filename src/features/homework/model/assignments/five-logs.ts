@@ -1,4 +1,4 @@
-// After a power cut: which commands come back depends on whose disks are read, and some come back whatever one does.
+// After a power failure, some commands survive with any quorum, and others depend on which nodes restart.
 export const fiveLogs = `
 title Five logs of five lengths
 about The power failed, and each log ends at another slot. Which commands come back?

@@ -1,4 +1,4 @@
-// A later slot can be known before an earlier one.
+// Teaches that a follower can learn a later slot before an earlier one.
 export const followerGap = `
 title Make a gap, and see it close
 about Make one follower know slot 3 before slot 2, and see what it does about it.

@@ -1,4 +1,4 @@
-// With one rule off, a chosen command can be replaced: the student must find the moment at which that shows.
+// If a new leader ignores reported votes, a chosen command can be replaced. The student must find the timing that exposes this.
 export const ignoredVotes = `
 title Two commands in one slot
 about This cluster has lost one rule of Paxos. Show what goes wrong.

@@ -1,4 +1,4 @@
-// The outcome is unknown to the client although everything went well; and its retry does no harm.
+// Teaches that a client cannot know the outcome if the reply is lost, and that retrying is safe.
 export const lostAnswer = `
 title Done, and nobody tells the client
 about A client waits in vain, though its command has taken effect. Then it asks again.

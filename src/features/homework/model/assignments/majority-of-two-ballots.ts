@@ -1,4 +1,5 @@
-// Three nodes hold the same command, and another can still be chosen: their votes are of different ballots. (The Raft paper’s figure 8, in Paxos terms.)
+// A majority holds the same command in different ballots, so another command can still be chosen. This is figure 8 of the Raft paper in
+// Paxos terms.
 export const twoBallots = `
 title Three hold it, and it is not chosen
 about Three of five nodes have voted for x=4, but not in one ballot. Have another command chosen in its slot.

@@ -1,4 +1,4 @@
-// Slots 7 to 9 are open when the leader dies: one is chosen, one is lost, one has votes of a minority.
+// Slots 7 to 9 are open when the leader crashes: one is chosen, one is lost, and one has a minority of votes.
 export const mendTheGap = `
 title Mend the gap, and bring n5 back
 about A leader died with three slots open. The next one must fill the gap that it finds.

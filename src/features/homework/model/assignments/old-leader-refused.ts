@@ -1,4 +1,4 @@
-// A node that has promised a higher ballot refuses lower ones: so a leader learns that it leads no more.
+// A node that has promised a higher ballot rejects lower ones, which tells the old leader that it was replaced.
 export const oldLeaderRefused = `
 title An old leader hears “no”
 about Another node leads, and the old leader does not know it yet. See how it finds out.

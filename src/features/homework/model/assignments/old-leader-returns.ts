@@ -1,4 +1,4 @@
-// A vote that only the dead leader’s disk holds can still be chosen later.
+// Teaches that a command stored only on a crashed leader's disk can still be chosen later.
 export const oldLeaderReturns = `
 title What only the dead leader knows
 about The crashed leader alone has x=4 on its disk. Can it still take effect?

@@ -1,4 +1,4 @@
-// The same moment, and the other outcome: both are allowed, and that is why the client must not guess.
+// Starts like `one-vote-saved.ts` but reaches the opposite outcome. Both are legal, so the client cannot assume either.
 export const oneVoteLost = `
 title One vote is left: another command wins
 about The same moment as in “save the command”. Now have another command chosen in its slot.

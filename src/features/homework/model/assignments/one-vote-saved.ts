@@ -1,4 +1,4 @@
-// An entry that one follower holds when the leader dies: whether it takes effect depends on who is heard in Phase 1.
+// One follower holds an entry when the leader crashes. Whether the entry survives depends on the next Phase 1 quorum.
 export const oneVoteSaved = `
 title One vote is left: save the command
 about The leader died, and one follower alone has voted for x=4. Have x=4 chosen all the same.

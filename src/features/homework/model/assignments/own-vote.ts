@@ -1,4 +1,4 @@
-// The leader’s own vote counts like any other, and only once it is synced: it is not needed.
+// Teaches that the leader's own vote counts only once it is synced, and that a quorum can form without it.
 export const ownVote = `
 title Chosen without the leader’s vote
 about The leader’s disk is slow. Crash it before its own vote is safe, and have its command chosen all the same.

@@ -1,4 +1,4 @@
-// Membership goes through the log, like everything else.
+// Teaches that membership changes go through the log.
 export const replaceANode = `
 title Replace a node
 about n3 is gone for good. Take a new node into the cluster in its place.

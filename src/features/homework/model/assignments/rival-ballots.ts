@@ -1,4 +1,4 @@
-// Leaders that overtake one another: each higher ballot stops the one before it.
+// Dueling leaders: each higher ballot preempts the previous one.
 export const rivalBallots = `
 title Three leaders, and nothing done
 about Three nodes lead, one after another, and still nothing is chosen. Make it happen, and end it.

@@ -1,4 +1,4 @@
-// Past a checkpoint, entry by entry is no longer possible.
+// Teaches that a follower behind the truncated log must install a checkpoint.
 export const tooFarBehind = `
 title Too far behind to catch up
 about Keep a follower away for so long that the others have cut their logs.

@@ -1,4 +1,4 @@
-// Two nodes may believe that they lead; only one can have anything chosen.
+// Teaches that two nodes can both act as leader, but only one can get commands chosen.
 export const twoLeaders = `
 title Two leaders at once
 about Two nodes can lead at the same time. Show it, and show which of them can still do anything.

@@ -1,4 +1,4 @@
-// Every statement that "Ballots and ties" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "Ballots and ties" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { compareBallots, printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { courseLesson } from '../index.ts';
@@ -7,7 +7,7 @@ import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
 
 const ballots = courseLesson('ballots');
 
-/** When the node made the promise, in ms. */
+/** The time of the promise, in milliseconds. */
 const promisedAt = (at: AtStop, promise: string): number => at.records[at.told.findIndex((t) => t.startsWith(promise))]!.at / 1_000;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
@@ -73,7 +73,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Ballots and ties', () => {
   ballots.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });

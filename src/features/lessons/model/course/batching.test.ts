@@ -1,4 +1,4 @@
-// Every statement that "Many commands in one entry" makes about its runs, its figures too, held against the run of the real engine at that stop.
+// Checks every statement and figure in "Many commands in one entry" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
 import { predict } from '../../../../core/metrics/model.ts';
@@ -11,7 +11,7 @@ const batching = courseLesson('batching');
 
 const NODES = [1, 2, 3, 4, 5];
 const runs = new Map<string, AtStop>();
-/** The run at a stop, executed once. */
+/** Returns the run at a stop, memoized. */
 function runAt(id: string): AtStop {
   const run =
     runs.get(id) ??
@@ -27,7 +27,7 @@ type Measured = ReturnType<typeof figures>;
 const messages = (f: Measured): number => three(f.phase2 / f.commands);
 const half = (f: Measured): number => f.p50Micros / 1000;
 const perSecond = (f: Measured): number => three(f.perSecond);
-/** How many commands the entry holds that is chosen in the slot. */
+/** Number of commands in the slot's chosen entry. */
 const size = (w: World, slot: number): number => {
   const e = w.node(1).node.log.chosen(slot)!;
   return e.type === 'commands' ? e.commands.length : 0;
@@ -80,7 +80,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   again: {
     'n3 leads 2.n3.': ({ world: w }) => leads(w, 3, '2.n3'),
     'No promise reported a vote, so slot 1 was free.': (at) =>
-      // You sent all three again, and they are chosen there, as one entry.
+      // All three commands were resent and chosen in that slot as one entry.
       told(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
       entry(at.world, 3, 1) === WHOLE &&
       same(
@@ -108,7 +108,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   fate: {
     'n3 adopted the entry whole, from n4’s report, and it is chosen in slot 1.': (at) =>
-      // When you asked again, each command had its answer.
+      // Each retried command got its stored reply.
       at.told.filter((t) => /^n2 has applied you.*#1 before: it sends the answer that it has stored, and proposes nothing/.test(t))
         .length === 3 &&
       same(applied(at.world, 2, 3), [1, 1]) &&
@@ -117,17 +117,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       vote(at.world, 3, 1) === `2.n3 ${WHOLE}`,
 
     'With the promises of n2 and n5 instead, n3 would have found no vote for any of the three.': ({ world: w }) =>
-      // Their only votes in the slot are of the new ballot.
+      // Their only votes in the slot are in the new ballot.
       [2, 5].every((n) => same(synced(w, n, 1), [`2.n3 ${WHOLE}`])),
   },
 };
 
 describe('Many commands in one entry', () => {
-  it.each(batching.stops.map((s) => [s.title, s] as const))('says what is so at “%s”', (_title, stop) => {
+  it.each(batching.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
     expect(unproved(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
-  it('has twelve commands in a slot, where the log says +11', () => {
+  it('a slot shown as +11 holds twelve commands', () => {
     const { world } = runAt('shared');
     const slots = Array.from({ length: world.node(1).node.commitIndex }, (_, i) => i + 1);
     expect(
@@ -135,7 +135,7 @@ describe('Many commands in one entry', () => {
     ).toContain(12);
   });
 
-  it('has three commands that no disk holds while n1 collects', () => {
+  it('no disk holds the three commands while n1 is batching them', () => {
     const { world } = runAt('collecting');
     expect(NODES.filter((n) => vote(world, n, 1) !== '' || synced(world, n, 1).length > 0)).toEqual([]);
   });

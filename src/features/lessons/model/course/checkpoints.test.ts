@@ -1,4 +1,4 @@
-// Every statement that "What a checkpoint holds" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "What a checkpoint holds" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
@@ -9,7 +9,10 @@ import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
 
 const checkpoints = courseLesson('checkpoints');
 
-/** The records on a node’s disk, in order: `identity`, `promise`, `vote 6`, `checkpoint 5`; `unsynced` behind what is not safe. */
+/**
+ * Lists a node's disk records in order, such as `identity`, `promise`, `vote 6` or `checkpoint 5`, with the suffix `unsynced` where it
+ * applies.
+ */
 function disk(w: World, node: number): string[] {
   const { rows, durable } = w.node(node).disk;
   return Array.from({ length: rows.length }, (_, i) => {
@@ -134,12 +137,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('What a checkpoint holds', () => {
   checkpoints.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('counts right what is in the checkpoint of slot 5: five keys with versions, two sessions, three members, and the promise with it', () => {
+  it('the checkpoint of slot 5 holds five versioned keys, two sessions and three members, and is written with the promise', () => {
     const { world } = runTo(checkpoints, 2);
     const { index, bytes, state, configurations } = checkpoint(world, 1);
     expect([index, bytes]).toEqual([5, 434]);
@@ -159,7 +162,7 @@ describe('What a checkpoint holds', () => {
     expect(record.type === 'checkpoint' && record.ballot).toEqual({ round: 1, node: 1 });
   });
 
-  it('gives n3, whose checkpoint of slot 5 n1 never asked for, the same state at every slot', () => {
+  it('all nodes have the same state at every slot, although they checkpoint independently', () => {
     const { records } = runTo(checkpoints, checkpoints.stops.length - 1);
     const digests = new Map<number, Set<number>>();
     for (const note of records.flatMap((r) => r.notes))
@@ -171,13 +174,13 @@ describe('What a checkpoint holds', () => {
     for (const found of digests.values()) expect(found.size).toBe(1);
   });
 
-  it('has every command in effect once, and answered', () => {
+  it('every command takes effect once and is acknowledged', () => {
     const { world } = runTo(checkpoints, checkpoints.stops.length - 1);
     const { machine } = world.node(1).node;
     expect(machine.contents().map(([, value, version]) => [Number(value), version])).toEqual(
       Array.from({ length: 13 }, (_, i) => [i + 1, 1]),
     );
     expect(world.sessions.reduce((sum, s) => sum + s.acknowledged, 0)).toBe(13);
-    expect(synced(world, 1, 13).length + (chosenInFact(world, 13) === null ? 0 : 1)).toBe(0); // cut: under the checkpoint
+    expect(synced(world, 1, 13).length + (chosenInFact(world, 13) === null ? 0 : 1)).toBe(0); // The slot is truncated because the checkpoint covers it.
   });
 });

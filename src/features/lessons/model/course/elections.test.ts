@@ -1,4 +1,4 @@
-// Every statement that "Who may lead" makes about its runs, held against the run of the real engine at that stop.
+// Checks every statement in "Who may lead" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
@@ -15,7 +15,7 @@ const promised = (w: World, node: number): string => printBallot(w.node(node).no
 const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findIndex((t) => pattern.test(t))]!.at;
 const sent = (at: AtStop, type: MessageType, from: number, since = 0): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from && f.sentAt >= since).length;
-/** The nodes whose synced votes make the slot chosen in the ballot. */
+/** The nodes that have synced the given vote in the slot. */
 const votersIn = (w: World, slot: number, text: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => synced(w, n, slot).includes(text));
 
@@ -133,12 +133,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Who may lead', () => {
   elections.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('sends nothing in lazy mode while nobody asks', () => {
+  it('sends no messages in lazy mode until a request arrives', () => {
     const at = runTo(
       elections,
       elections.stops.findIndex((s) => s.id === 'lazy'),
@@ -150,12 +150,12 @@ describe('Who may lead', () => {
     expect(all(at.world, (n) => n === 1 || at.world.node(n).node.role === 'follower')).toBe(true);
   });
 
-  it('draws its wait from a longer range after each failure in a row: up to 600 ms after one, to 1,000 after two', () => {
+  it('widens the backoff range after each consecutive failure: up to 600 ms after one, 1,000 ms after two', () => {
     const at = runTo(
       elections,
       elections.stops.findIndex((s) => s.id === 'higher'),
     );
-    // The range of the wait that the engine sets after so many failures in a row.
+    // The backoff range that the engine sets after this many consecutive failures.
     const wait = (failures: number): readonly number[] => {
       const { node } = at.world.clone().node(2);
       node.attempts = failures - 1;

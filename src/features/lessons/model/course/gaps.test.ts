@@ -1,4 +1,4 @@
-// Every statement that "A gap in the log" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "A gap in the log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
@@ -13,7 +13,7 @@ const NODES = [1, 2, 3, 4, 5];
 const voters = (w: World, slot: number, of: string): number[] => NODES.filter((n) => synced(w, n, slot).includes(of));
 const promised = (w: World, node: number): string => printBallot(w.node(node).node.promised);
 
-/** An entry was proposed in the slot, now or before. */
+/** Whether the node has ever proposed an entry in the slot. */
 const proposed = (at: AtStop, node: number, slot: number): boolean =>
   at.records.some((r) => r.actor === node && r.notes.some((n) => n.kind === 'propose' && n.slot === slot));
 
@@ -147,12 +147,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('A gap in the log', () => {
   gaps.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('puts each command where the replies say', () => {
+  it('puts each command in the slot that the quiz feedback names', () => {
     const at = runTo(gaps, gaps.stops.length - 1);
     const log = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => entry(at.world, 1, s));
     expect(log).toEqual(['a=1', 'b=2', 'c=3', 'd=4', 'e=5', '∅', 'g=7', 'f=6']);
@@ -160,7 +160,7 @@ describe('A gap in the log', () => {
     expect(new Set(at.world.nodes.map((n) => n.node.machine.digest())).size).toBe(1);
   });
 
-  it('loses n3’s own votes at its crash, so that n4’s are the only ones of 2.n3', () => {
+  it('n3 loses its own votes in the crash, so only n4 has votes in 2.n3', () => {
     const { world } = runTo(gaps, 7);
     expect([synced(world, 3, 6), synced(world, 3, 7)]).toEqual([[], []]);
   });

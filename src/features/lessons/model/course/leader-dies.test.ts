@@ -1,4 +1,4 @@
-// Every statement that "The leader dies" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "The leader dies" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { printEntry } from '../../../../protocols/common/entry.ts';
@@ -195,12 +195,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('The leader dies', () => {
   leaderDies.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('ends with five equal logs, each command in effect once', () => {
+  it('ends with five equal logs in which each command took effect once', () => {
     const { world } = runTo(leaderDies, leaderDies.stops.length - 1);
     const first = world.node(1).node;
     for (const { node } of world.nodes) {
@@ -213,7 +213,7 @@ describe('The leader dies', () => {
     }
   });
 
-  it('tells the truth in the reply about luck: less than ten milliseconds more, and n1 would have known', () => {
+  it('n1 would have learned the outcome within 10 ms, as the quiz feedback says', () => {
     const { world } = runTo(leaderDies, 1);
     const third = world
       .flights()

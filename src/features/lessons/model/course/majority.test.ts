@@ -1,4 +1,4 @@
-// Every statement that "What a majority is for" makes about its runs, held against the runs of the real engine at that stop.
+// Checks every statement in "What a majority is for" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { courseLesson } from '../index.ts';
 import { applied, entry, knows, leads, same, told, up, vote } from '../reading-testing.ts';
@@ -51,12 +51,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('What a majority is for', () => {
   majority.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('tells two clients different prices where one vote is enough', () => {
+  it('acknowledges conflicting prices to two clients when one vote is a quorum', () => {
     const at = runTo(
       majority,
       majority.stops.findIndex((s) => s.id === 'cut'),
@@ -64,7 +64,7 @@ describe('What a majority is for', () => {
     expect([told(at, /t=4 is done/), told(at, /t=5 is done/)]).toEqual([true, true]);
   });
 
-  it('ends as it says: the other side learns the price once the links are mended', () => {
+  it('the minority side learns the price after the partition heals', () => {
     const { runner, world } = runTo(majority, majority.stops.length - 1);
     expect(runner.input({ kind: 'heal' })).toBeNull();
     while (!knows(world, 1, 1) && world.events < 1_000) runner.step();

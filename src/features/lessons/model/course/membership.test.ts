@@ -1,4 +1,4 @@
-// Every statement that "Who counts" makes about its runs, held against the runs of the real engine at that stop.
+// Checks every statement in "Who counts" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { governing, isMember, membersInForce } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
@@ -16,7 +16,7 @@ const answeredAfter = (at: AtStop, command: string): string =>
   new RegExp(`after (\\S+) ms: ${command} is done`).exec(at.told[indexOf(at, new RegExp(`ms: ${command} is done`))] ?? '')?.[1] ?? '';
 const voters = (w: World, slot: number, of: string): number[] => w.nodes.map((n) => n.id).filter((n) => synced(w, n, slot).includes(of));
 const members = (w: World, node: number, slot: number): readonly number[] => governing(w.node(node).node, slot).members;
-/** `4 of 3`: how many votes n1 or another has counted in a slot at its last count, and how many it needs. */
+/** The node's latest vote count for the slot and the number it needs, such as `2 of 3`. */
 const lastCount = (at: AtStop, node: number, slot: number): string =>
   at.records
     .filter((r) => r.actor === node)
@@ -60,7 +60,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'These govern from slot 8 on.': (at) =>
       told(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && same(members(at.world, 1, 8), [1, 2, 3, 4]),
     'n1 had taken no new command for 34 ms.': (at) =>
-      Math.round(counters(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // as the replies say
+      Math.round(counters(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // Matches the quiz feedback.
     'In slot 8 three votes of four were needed: four members can lose one, as three can.': (at) => lastCount(at, 1, 8) === '3 of 3',
     'Now n1 will leave, by another policy.': ({ world: w }) => w.config.alpha === 4,
   },
@@ -78,7 +78,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   removed: {
     'n1 led until the new members governed, and then stepped down.': (at) =>
       same(
-        ['h=10', 'i=11', 'j=12', 'k=13'].map((c) => answeredAfter(at, c)), // as fast as ever
+        ['h=10', 'i=11', 'j=12', 'k=13'].map((c) => answeredAfter(at, c)), // Latency is unchanged.
         ['41', '42', '42', '41'],
       ) &&
       counters(at).pauseMicros === 0 &&
@@ -141,12 +141,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Who counts', () => {
   membership.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('counts n1’s own vote in slot 13 for nothing, as the replies say', () => {
+  it("does not count n1's own vote in slot 13, as the quiz feedback says", () => {
     const at = runTo(membership, 5);
     const own = at.records
       .flatMap((r) => r.notes)
@@ -155,7 +155,7 @@ describe('Who counts', () => {
     expect(at.world.nodes.filter((n) => isMember(n.node)).map((n) => n.id)).toEqual([2, 3, 4]);
   });
 
-  it('has chosen b=3 in slot 3 by the new members alone, before n2 leads', () => {
+  it('the new members alone choose b=3 in slot 3 before n2 leads', () => {
     const { world } = runTo(membership, 6);
     expect([voters(world, 3, '1.n1 b=3'), chosenInFact(world, 3) !== null]).toEqual([[1, 4, 5], true]);
   });

@@ -1,4 +1,4 @@
-// Every statement that "Why copies need one log" makes about its runs, held against the runs of the real engine at that stop.
+// Checks every statement in "Why copies need one log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
@@ -7,7 +7,7 @@ import { runTo, unproved, type Proof } from '../testing.ts';
 
 const oneLog = courseLesson('one-log');
 
-/** What each node’s copy says of the key. */
+/** The key's value on each node. */
 const prices = (w: World, key: string): unknown[] => w.nodes.map(({ node }) => node.machine.get(key)?.value);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
@@ -45,12 +45,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Why copies need one log', () => {
   oneLog.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(oneLog, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('ends with equal copies', () => {
+  it('ends with equal replicas', () => {
     const { world } = runTo(oneLog, oneLog.stops.length - 1);
     expect([prices(world, 't'), prices(world, 'm')]).toEqual([
       ['3', '3', '3'],

@@ -1,4 +1,4 @@
-// Every statement that "One value, agreed on" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "One value, agreed on" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { courseLesson } from '../index.ts';
@@ -65,7 +65,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('One value, agreed on', () => {
   oneValue.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(oneValue, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });

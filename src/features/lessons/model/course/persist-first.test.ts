@@ -1,4 +1,4 @@
-// Every statement that "Persist before you speak" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "Persist before you speak" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
@@ -10,7 +10,7 @@ import { runTo, unproved, type Proof } from '../testing.ts';
 const persistFirst = courseLesson('persist-first');
 
 const promised = (w: World, node: number): string => printBallot(w.node(node).node.promised);
-/** What waits at a node’s disk: `Promise`, … */
+/** The types of the messages that are waiting for the node's disk sync. */
 const heldAt = (w: World, node: number): string[] => w.node(node).disk.held.flatMap((h) => h.sends.map((o) => o.message.type));
 const unsynced = (w: World, node: number): number => w.node(node).disk.rows.length - w.node(node).disk.durable;
 
@@ -89,12 +89,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Persist before you speak', () => {
   persistFirst.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(persistFirst, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('loses exactly the record that was not synced, whole, at both crashes', () => {
+  it('each crash loses exactly the unsynced record, without tearing it', () => {
     const { records } = runTo(persistFirst, persistFirst.stops.length - 1);
     const crashes = records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'crashed');
     expect(crashes.map((c) => [c.node, c.lost.length, c.torn])).toEqual([
@@ -103,7 +103,7 @@ describe('Persist before you speak', () => {
     ]);
   });
 
-  it('holds the two Prepares at the first stop', () => {
+  it('both Prepares wait for the sync at the first stop', () => {
     const { world } = runTo(persistFirst, 0);
     expect([heldAt(world, 1).filter((t) => t === 'Prepare').length, unsynced(world, 1), flying(world, 'Prepare')]).toEqual([2, 1, []]);
   });

@@ -1,4 +1,4 @@
-// Every statement that "The phantom write" makes about its two runs, held against the runs of the real engine at that stop.
+// Checks every statement in "The phantom write" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
@@ -102,12 +102,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('The phantom write', () => {
   phantom.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(phantom, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('is one story twice: up to the proposal the two runs differ by the rule alone', () => {
+  it('the two runs have the same events up to the proposal', () => {
     const [broken, right] = [phantom.stops.findIndex((s) => s.id === 'open'), phantom.stops.findIndex((s) => s.id === 'right')].map((i) =>
       runTo(phantom, i),
     );

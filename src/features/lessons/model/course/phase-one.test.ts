@@ -1,4 +1,4 @@
-// Every statement that "Why Phase 1 is paid once" makes about its run, held against the run of the real engine at that stop.
+// Checks every statement in "Why Phase 1 is paid once" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { compareBallots, printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
@@ -10,7 +10,7 @@ import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
 
 const phaseOne = courseLesson('phase-one');
 
-/** How many messages of a type were sent, by whom; each to another node. */
+/** Counts the messages of one type that a node sent to other nodes. */
 const sent = (records: readonly EventRecord[], type: MessageType, from: number): number =>
   records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from).length;
 const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findIndex((t) => pattern.test(t))]!.at;
@@ -114,12 +114,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Why Phase 1 is paid once', () => {
   phaseOne.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(phaseOne, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('counts right at the end: five commands, two candidacies, two leaders', () => {
+  it('ends with five commands, two candidacies and two leaders', () => {
     const { world, records } = runTo(phaseOne, phaseOne.stops.length - 1);
     const notes = records.flatMap((r) => r.notes);
     expect(world.sessions.reduce((sum, s) => sum + s.acknowledged, 0)).toBe(5);

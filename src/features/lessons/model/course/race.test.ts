@@ -1,4 +1,4 @@
-// Every statement that "Two clients, one key" makes about its two runs, held against the runs of the real engine at that stop.
+// Checks every statement in "Two clients, one key" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '../../../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/operations.ts';
@@ -58,12 +58,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Two clients, one key', () => {
   race.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it.each(['lost', 'both'])('has a linearizable history at “%s”, as it says', (id) => {
+  it.each(['lost', 'both'])('has a linearizable history at "%s"', (id) => {
     const at = runTo(
       race,
       race.stops.findIndex((s) => s.id === id),

@@ -1,4 +1,4 @@
-// Every statement that "Five ways to read" makes about its runs, its figures too, held against the run of the real engine at that stop.
+// Checks every statement and figure in "Five ways to read" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { leaseUntil } from '../../../../protocols/paxos/algorithm/leases.ts';
@@ -16,14 +16,14 @@ const reads = courseLesson('reads');
 type Answered = Extract<WorldNote, { kind: 'answered' }>;
 const answersOf = ({ records }: AtStop): Answered[] =>
   records.flatMap((r) => r.worldNotes).filter((n): n is Answered => n.kind === 'answered');
-/** The last answer to a read in this mode. */
+/** The last reply to a read in this mode. */
 const read = (at: AtStop, mode: ReadMode): { readonly value: string; readonly millis: number; readonly behind: number } => {
   const { result, afterMicros, behind } = answersOf(at).findLast((n) => n.operation.op === 'get' && n.mode === mode)!;
   return { value: result.value ?? '', millis: afterMicros / 1000, behind };
 };
 const since = ({ records }: AtStop, input: string): AtStop['records'] =>
   records.slice(records.findIndex((r) => r.happening.kind === 'input' && r.happening.input.kind === input));
-/** Messages between nodes since the five reads were sent, of these types. */
+/** Counts the messages of these types between nodes since the five reads were sent. */
 const sentOf = (at: AtStop, ...types: string[]): number => {
   const first = at.records.findIndex(
     (r) => r.happening.kind === 'input' && r.happening.input.kind === 'command' && r.happening.input.mode === 'quorum',
@@ -34,7 +34,7 @@ const sentOf = (at: AtStop, ...types: string[]): number => {
     .filter((f) => f.from !== f.to && types.includes(f.message.type)).length;
 };
 const x = (w: World, node: number): string | undefined => w.node(node).node.machine.peek({ op: 'get', key: 'x' }).value;
-/** What its clock shows, and until when by it the lease lasts that it leads by, or that it is bound by; in whole ms. */
+/** The node's local time. Like `leaseEnd` and `boundUntil`, it is rounded to milliseconds. */
 const clock = (w: World, node: number): number => Math.round(localTime(w.node(node).clock, w.now) / 1000);
 const leaseEnd = (w: World, node: number): number => {
   const n = w.node(node);
@@ -147,12 +147,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 };
 
 describe('Five ways to read', () => {
-  it.each(reads.stops.map((s, i) => [s.title, i] as const))('says what is so at “%s”', (_title, i) => {
+  it.each(reads.stops.map((s, i) => [s.title, i] as const))('the statements at "%s" are true', (_title, i) => {
     const stop = reads.stops[i]!;
     expect(unproved(stop, runTo(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
-  it('shows in the numbers what the prose says of each way', () => {
+  it('the measured latency of each read mode matches the lesson text', () => {
     const at = runTo(reads, 1);
     const shown = figures(at).reads.map((r) => [r.mode, r.p50Micros / 1000, r.mode === 'stale' ? r.behind : 0]);
     expect(shown.sort()).toEqual([
@@ -176,7 +176,7 @@ describe('Five ways to read', () => {
     ]);
   });
 
-  it('has no lease at n1 once n2 leads, by clocks that run true', () => {
+  it("without clock drift, n1's lease has expired by the time n2 leads", () => {
     const { world } = runTo(
       reads,
       reads.stops.findIndex((s) => s.id === 'leads'),
@@ -184,7 +184,7 @@ describe('Five ways to read', () => {
     expect([holdsLease(world, world.node(1)), world.config.driftPpm]).toEqual([false, 0]);
   });
 
-  it('runs the broken story and the right one on the same clocks', () => {
+  it('the unsafe and the safe run use the same clocks', () => {
     const [broken, right] = ['no-bound', 'bounded'].map(
       (id) =>
         runTo(

@@ -1,4 +1,4 @@
-// Every statement that "Back from the disk" makes about its runs, held against the runs of the real engine at that stop.
+// Checks every statement in "Back from the disk" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
@@ -11,7 +11,7 @@ import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
 
 const recovery = courseLesson('recovery');
 
-/** What is on a node’s disk: `vote 4`, `checkpoint 3`, with `unsynced` or `torn` behind it. */
+/** Lists a node's disk records, such as `vote 4` or `checkpoint 3`, with the suffix `unsynced` or `torn` where it applies. */
 function disk(w: World, node: number): string[] {
   const { rows, durable } = w.node(node).disk;
   return Array.from({ length: rows.length }, (_, i) => {
@@ -163,12 +163,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Back from the disk', () => {
   recovery.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('is told step by step as the third stop tells it', () => {
+  it('the recovery steps match the text of the third stop', () => {
     const before = runTo(recovery, 1).world;
     const at = runTo(recovery, 2);
     const record = at.records.at(-1)!;
@@ -176,7 +176,7 @@ describe('Back from the disk', () => {
     expect(steps.map((s) => s.kind)).toEqual(['cut', 'identity', 'checkpoint', 'vote', 'vote', 'vote', 'applied', 'applied', 'end']);
   });
 
-  it('had counted none of the votes that n3 forgot', () => {
+  it('n1 had counted none of the votes that n3 lost', () => {
     const { world } = runTo(recovery, 0);
     expect([6, 7, 8].map((s) => counted(world, 1, s))).toEqual([1, 1, 1]);
   });

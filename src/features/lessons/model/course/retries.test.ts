@@ -1,4 +1,4 @@
-// Every statement that "Why clients ask again" makes about its three runs, held against the runs of the real engine at that stop.
+// Checks every statement in "Why clients ask again" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
@@ -101,12 +101,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Why clients ask again', () => {
   retries.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('tells the same story without the session table: up to the second request the same events', () => {
+  it('the run without the session table has the same events up to the retry', () => {
     const [right, broken] = ['again', 'broken'].map((id) =>
       runTo(
         retries,

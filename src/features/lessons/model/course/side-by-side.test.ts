@@ -1,4 +1,4 @@
-// Every statement that "Raft and Paxos, side by side" makes about its runs, held against the run of the real engine at that stop.
+// Checks every statement in "Raft and Paxos, side by side" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printEntry } from '../../../../protocols/common/entry.ts';
 import { leadingNode } from '../../../../core/scenario/facts.ts';
@@ -31,7 +31,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Raft and Paxos, side by side', () => {
   lesson.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(lesson, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });

@@ -1,4 +1,4 @@
-// Every statement that "The slow follower and the cut log" makes about its two runs, held against the runs of the real engine at that stop.
+// Checks every statement in "The slow follower and the cut log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { checkpointOn } from '../../../../protocols/paxos/checks/checkpoints.ts';
 import { messageBytes } from '../../../../core/sim/sizes.ts';
@@ -102,23 +102,23 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
 };
 
-// Runs of 2,800 events: each is executed once.
+// The runs have about 2,800 events, so they are memoized.
 const known: AtStop[] = [];
 const at = (stop: number): AtStop => (known[stop] ??= runTo(slowFollower, stop));
 
 describe('The slow follower and the cut log', () => {
   slowFollower.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, at(i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('counts right what the checkpoint holds: 26 keys, two sessions, five members', () => {
+  it('the checkpoint holds 26 keys, two sessions and five members', () => {
     const { state, configurations } = at(2).world.node(1).node.checkpoint!;
     expect([state.items.length, state.sessions.length, configurations.at(-1)!.members.length]).toEqual([26, 2, 5]);
   });
 
-  it('tells both runs alike: the same 155 slots lead to the same state, with a checkpoint sent in the first and none in the second', () => {
+  it('both runs reach the same state after 155 slots, and only the first sends a checkpoint', () => {
     const [first, second] = [at(4), at(6)];
     expect(digest(second.world, 5)).toBe(digest(first.world, 5));
     const sent = (at: AtStop): number => at.records.flatMap((r) => r.sent).filter((f) => f.message.type === 'InstallCheckpoint').length;
@@ -126,7 +126,7 @@ describe('The slow follower and the cut log', () => {
     for (const { world } of [first, second]) expect(world.nodes.map((n) => n.node.appliedIndex)).toEqual([155, 155, 155, 155, 155]);
   });
 
-  it('says right in its replies how large the entries are', () => {
+  it('the size of the entries matches the quiz feedback', () => {
     const { records } = at(6);
     const reply = records.flatMap((r) => r.sent).find((f) => f.message.type === 'CatchUpReply')!;
     expect(Math.round((messageBytes(reply.message) / 1024) * 10)).toBe(35); // 3.5 KiB

@@ -1,4 +1,4 @@
-// Every statement that "Why a stable leader" makes about its runs, held against the run of the real engine at that stop.
+// Checks every statement in "Why a stable leader" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import type { NoteKind } from '../../../../protocols/paxos/algorithm/effects.ts';
@@ -22,13 +22,13 @@ const sent = (at: AtStop, type: MessageType, from = 0): number =>
     .slice(from)
     .flatMap((r) => r.sent)
     .filter((f) => f.message.type === type && f.from !== f.to).length;
-/** Messages of Phase 1, of Phase 2, and the round trips of each, a command: as Numbers shows them. */
+/** Messages and round trips per command for Phase 1 and Phase 2, as the Numbers panel shows them. */
 const each = (at: AtStop): number[] => {
   const f = figures(at);
   return [f.phase1, f.phase2, f.phase1Rounds, f.phase2Rounds].map((n) => three(n / f.commands));
 };
 const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findIndex((t) => pattern.test(t))]!.at;
-/** How long until the next message of that kind from n1 reaches n3. */
+/** Time until the next message of this type from n1 reaches n3. */
 const dueFromN1 = (at: AtStop, type: MessageType): number =>
   Math.min(
     ...at.world
@@ -117,12 +117,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('Why a stable leader', () => {
   stability.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(stability, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('counts right in its replies and between its figures', () => {
+  it('the numbers in the quiz feedback and the derived figures are correct', () => {
     const at = stopAt('churn');
     const f = figures(at);
     expect([f.phase1Rounds, f.commands]).toEqual([46, 59]);

@@ -1,4 +1,4 @@
-// Every statement that "The stale checkpoint" makes about its two runs, held against the runs of the real engine at that stop.
+// Checks every statement in "The stale checkpoint" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
 import { chosenInFact } from '../../../../core/scenario/facts.ts';
@@ -14,7 +14,7 @@ function checkpointsOf(w: World, node: number): Checkpoint[] {
   const { rows } = w.node(node).disk;
   return Array.from({ length: rows.length }, (_, i) => rows.get(i)!.record).flatMap((r) => (r.type === 'checkpoint' ? [r.checkpoint] : []));
 }
-/** `x=1 z=3` */
+/** Formats a node's state machine contents, such as `x=1 z=3`. */
 const state = (w: World, node: number): string =>
   w
     .node(node)
@@ -123,7 +123,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
         told(at, /^n1 restarts from its disk: .* It applies z=3 \(slot 2\)\./) &&
         leads(at.world, 1, '3.n1') &&
         told(at, /^You have the answer .*: y is absent\.$/) &&
-        found.length === 4 && // n1 twice: before its crash and after
+        found.length === 4 && // n1 applies the slot twice: before and after its crash.
         new Set(found).size === 1
       );
     },
@@ -132,12 +132,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('The stale checkpoint', () => {
   staleCheckpoint.stops.forEach((stop, i) => {
-    it(`says what is so at “${stop.title}”`, () => {
+    it(`the statements at "${stop.title}" are true`, () => {
       expect(unproved(stop, runTo(staleCheckpoint, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
-  it('breaks rule C1 alone, in the first run alone', () => {
+  it('disables only rule C1, and only in the first run', () => {
     const switches = staleCheckpoint.stops.map((_, i) => runTo(staleCheckpoint, i).world.config.switches);
     expect(switches.map((s) => s.join())).toEqual([...Array.from({ length: 6 }, () => 'checkpoint-past-chosen'), '', '']);
   });

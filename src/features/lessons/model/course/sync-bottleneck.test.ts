@@ -1,4 +1,4 @@
-// Every statement that "The sync bottleneck" makes about its runs, its figures too, held against the run of the real engine at that stop.
+// Checks every statement and figure in "The sync bottleneck" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { nameOf } from '../../../../base/units.ts';
 
@@ -13,7 +13,7 @@ const syncBottleneck = courseLesson('sync-bottleneck');
 const NODES = [1, 2, 3];
 
 const runs = new Map<string, AtStop>();
-/** The run at a stop, executed once. */
+/** Returns the run at a stop, memoized. */
 function runAt(id: string): AtStop {
   const stop = syncBottleneck.stops.findIndex((s) => s.id === id);
   const run = runs.get(id) ?? runTo(syncBottleneck, stop);
@@ -28,7 +28,7 @@ const half = (at: AtStop): number => millis(figures(at).p50Micros);
 const cached = (w: World): number[] => w.nodes.map((n) => n.disk.rows.length - n.disk.durable);
 const held = (w: World): number => w.nodes.flatMap((n) => n.disk.held.flatMap((h) => h.sends)).length;
 
-/** Commands that clients were answered: `c3/2#7`, with the slot that they were chosen in. */
+/** Maps each acknowledged command (`session#sequence`) to the slot in which it was chosen. */
 function answered({ records }: AtStop): Map<string, number> {
   const slots = new Map<string, number>();
   const told = new Map<string, number>();
@@ -41,7 +41,7 @@ function answered({ records }: AtStop): Map<string, number> {
   }
   return told;
 }
-/** On how many disks a slot's vote is safe. */
+/** Number of disks that have a synced vote for the slot. */
 const disksWith = (w: World, slot: number): number => NODES.filter((n) => synced(w, n, slot).length > 0).length;
 const gone = (at: AtStop): number[] => [...answered(at).values()].filter((slot) => disksWith(at.world, slot) === 0);
 const answeredTo = (at: AtStop, slot: number): string => {
@@ -49,7 +49,7 @@ const answeredTo = (at: AtStop, slot: number): string => {
   const note = at.records.flatMap((r) => r.worldNotes).find((n) => n.kind === 'answered' && `${n.session}#${n.sequence}` === id)!;
   return note.kind === 'answered' ? nameOf(note.client) : '';
 };
-/** The largest sync of each node that was complete within so long of the last change of a setting: how many records it covered. */
+/** For each node, the largest number of records covered by one sync within `withinMicros` of the last setting change. */
 function largestSyncs({ records, told: sentences }: AtStop, withinMicros: number): number[] {
   const change = records.findLast((r) => r.happening.kind === 'input')!;
   const soon = sentences.filter((_, i) => records[i]!.number > change.number && records[i]!.at - change.at <= withinMicros);
@@ -163,11 +163,11 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 };
 
 describe('The sync bottleneck', () => {
-  it.each(syncBottleneck.stops.map((s) => [s.title, s] as const))('says what is so at “%s”', (_title, stop) => {
+  it.each(syncBottleneck.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
     expect(unproved(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
-  it('runs the same load in every part of it but the first', () => {
+  it('uses the same load in every part except the first', () => {
     for (const id of ['queue', 'group', 'early', 'hardware']) {
       const { config } = runAt(id).world;
       expect([id, config.load, config.clients * config.openPerSecond, config.delayMicros, config.window]).toEqual([
@@ -186,7 +186,7 @@ describe('The sync bottleneck', () => {
     expect([slots.length, slots.filter((slot) => disksWith(world, slot) < 2)]).toEqual([333, []]);
   });
 
-  it('loses nothing with a battery that works, and much when it has failed', () => {
+  it('loses no data with a working battery, and violates I4 after the battery fails', () => {
     const { runner, world } = runAt('hardware');
     expect([gone(runAt('hardware')), cached(world)]).toEqual([[], [0, 0, 0]]);
     expect([runner.input({ kind: 'battery-failure', node: 2 }), runner.input({ kind: 'crash', node: 2 })]).toEqual([null, null]);
